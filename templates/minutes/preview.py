@@ -131,12 +131,13 @@ def preview(view: NotesPreview, *, at: int = 0) -> Post:
     elif draft.edit_of:
         head = (
             f"*Check the changes.* The latest text of M-{draft.meeting} affects "
-            "these decisions and actions. Untick any that should stay as they are. "
+            "these records. Untick any decision or action that should stay as it is. "
             "Until you save, the minutes can't be circulated or approved."
         )
     return Post.of(
         head,
         None if draft.edit_of else section("\n".join(_meeting(view)), change),
+        "\n".join(_attendance(view)) if draft.has_edited_attendance else None,
         (_question(view), _readings(view)) if draft.readings else None,
         "\n".join(f":warning: {warning}" for warning in _warnings(view)),
         None if start else (_unread(draft), _approvals(view)),
@@ -228,6 +229,11 @@ def _meeting(view: NotesPreview) -> Iterator[str]:
     draft = view.draft
     name = bold_title(view.meeting) if view.meeting else "*A new meeting*"
     yield f"{name}, {long_date(draft.held_on)}"
+    yield from _attendance(view)
+
+
+def _attendance(view: NotesPreview) -> Iterator[str]:
+    draft = view.draft
     attendance = draft.attendance
     present = preview_items.names(
         view, (*attendance.present, *attendance.external_present)

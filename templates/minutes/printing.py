@@ -34,7 +34,7 @@ _ATTENDANCE = re.compile(
     rf"(?s)\A### (?:{places.ATTENDANCE}|Present)\n\n(.*?)(?=\n### |\Z)"
 )
 _ACTIONS_HEADER = " | ".join(places.ACTION_COLUMNS)
-_ACTION_TABLE = re.compile(rf"{re.escape(_ACTIONS_HEADER)}.*\n(?:\|.*\n)+")
+_ACTION_TABLE = re.compile(rf"{re.escape(_ACTIONS_HEADER)}.*(?:\n\|.*)+")
 _NEW_ROW = re.compile(
     r"\|  \| (?P<text>[^|]+) \| (?P<who>[^|]*) "
     r"\| (?P<due>[^|]*) \| (?P<status>[^|]*) \|"
@@ -128,7 +128,7 @@ def printable(body: str) -> str:
     else:
         notes = f"## Notes\n\n{notes}"
     if "**Action:**" in notes:
-        notes = _ACTION_TABLE.sub(rf"\g<0>\n*{places.FURTHER_ACTIONS}*\n", notes)
+        notes = _ACTION_TABLE.sub(rf"\g<0>\n\n*{places.FURTHER_ACTIONS}*", notes)
     notes = _EMPTY_ITEM.sub(rf"\g<0>\n\n*{places.NOTHING_RECORDED}*", notes)
     return document.without_adopted(_EMPTY_SECTION.sub("", head)) + notes + tail
 

@@ -4,12 +4,8 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.domain.actions import ActionStatus
-from bot.domain.actions.statements import (
-    Statement,
-    StatementKind,
-    first_version,
-    sources_of,
-)
+from bot.domain.actions.statements import Statement, first_version, in_force
+from bot.domain.meetings import DecisionStatus
 from bot.domain.minutes.approvals import Approval
 from bot.domain.minutes.drafts import NotesItem
 from bot.domain.minutes.history import History
@@ -26,6 +22,10 @@ _FROM_OLDER_FILE = (
 _UNCORRECTED = (
     "This is what the minutes of M-{} said before they were corrected. Tick it if it's "
     "right now."
+)
+_REPEATED = (
+    "{} has the same wording, so this may be left over. Tick it if the meeting really "
+    "decided it again."
 )
 _EDITED = "This would undo an edit to the minutes, so I've left it unticked."
 
@@ -48,9 +48,9 @@ def with_conflict(item: NotesItem, history: History) -> NotesItem:
     if item.is_fresh:
         return item
     older = [s for s in listed if s.is_in_force and s.at < history.blank.at]
-    if _reverts_change(item, older, history):
-        return _unticked(item, _FROM_OLDER_FILE)
-    return _unless_corrected(item, listed, history)
+    item = _unless_corrected(item, listed, history)
+    is_old = not item.is_conflict and _reverts_change(item, older)
+    return _unticked(item, _FROM_OLDER_FILE) if is_old else item
 
 
 def unless_edited(
@@ -92,6 +92,23 @@ def _cells(item: NotesItem) -> tuple[object, ...]:
 def _states(other: NotesItem, item: NotesItem) -> bool:
     is_same_kind = other.is_editable and other.is_decision == item.is_decision
     return is_same_kind and bool({*other.numbers} & {*item.numbers})
+
+
+def unless_repeated(item: NotesItem, history: History) -> NotesItem:
+    """Untick a new decision in the words that another has, or was minuted in."""
+    if item.numbers or not (item.is_decision and item.selected):
+        return item
+    wordings = [(n, each.decision.text) for n, each in history.decisions.items()]
+    wordings += [
+        (s.decision, s.read_text) for s in in_force(history.statements) if s.decision
+    ]
+    for number, text in wordings:
+        recorded = history.decisions[number]
+        is_other = recorded.meeting != history.blank.meeting
+        is_adopted = recorded.decision.status is not DecisionStatus.REJECTED
+        if is_other and is_adopted and text.removesuffix(".") == item.text:
+            return replace(item, selected=False, warning=_REPEATED.format(recorded.ref))
+    return item
 
 
 def _unless_corrected(
@@ -142,14 +159,10 @@ def _reverts_correction(item: NotesItem, original: Statement, history: History) 
     )
 
 
-def _reverts_change(
-    item: NotesItem, older: Sequence[Statement], history: History
-) -> bool:
-    """Whether a cell that older minutes had would override a person's change."""
-    sources = sources_of(history.by_action[item.numbers[0]])
-    return not item.is_done and any(
+def _reverts_change(item: NotesItem, older: Sequence[Statement]) -> bool:
+    """Whether a cell that older minutes had would undo a change made since."""
+    return not item.closed_as and any(
         getattr(item.outcome, name) == getattr(cells_of(each), name)
-        for name, source in sources.items()
-        if name in item.changed_fields and source.kind is StatementKind.CHANGED
+        for name in item.changed_fields
         for each in older
     )

@@ -334,10 +334,16 @@ class NotesDraft:
         return {n for item in self.items if not item.is_decision for n in item.records}
 
     @property
+    def has_edited_attendance(self) -> bool:
+        """Whether an edit to the text changes the recorded attendance."""
+        return self.edit_of is not None and self.attendance != Attendance()
+
+    @property
     def has_proposals(self) -> bool:
         """Whether it has anything to answer."""
         items = (item.is_proposal for item in self.items)
-        return any(items) or any(each.selected for each in self.approvals)
+        approvals = (each.selected for each in self.approvals)
+        return any(items) or any(approvals) or self.has_edited_attendance
 
     def states(self, approval: Approval) -> bool:
         """Whether a ticked decision says that this recommendation is adopted."""

@@ -145,6 +145,8 @@ def last_applied(versions: Sequence[MinutesVersion]) -> list[str]:
             applied.append(notes.composed or version.body)
         elif is_saved or is_from_notes(version) or version.reason == AFTER_EDIT:
             applied = [version.body]
+        elif notes.has_changes:  # only to the attendance
+            applied = [with_attendance_of(each, version.body) for each in applied]
     return applied
 
 
@@ -154,10 +156,16 @@ def edited_items(versions: Sequence[MinutesVersion]) -> tuple[ImportedItem, ...]
     return tuple(item for each in imports for item in each.edited_items)
 
 
+def attendance_of(body: str) -> str:
+    """Return the attendance section of minutes, with its heading."""
+    section = _ATTENDANCE.search(body)
+    return section[0] if section else ""
+
+
 def with_attendance_of(body: str, source: str) -> str:
     """Return minutes with the attendance section of another text."""
-    section = _ATTENDANCE.search(source)
-    return _ATTENDANCE.sub(lambda _: section[0], body, count=1) if section else body
+    section = attendance_of(source)
+    return _ATTENDANCE.sub(lambda _: section, body, count=1) if section else body
 
 
 def notes_section(body: str) -> str:

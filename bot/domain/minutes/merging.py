@@ -22,7 +22,7 @@ def merge_edits(
     """Return a text with the original's edits, and how many it has replaced instead.
 
     A line takes no edits if it is another sentence now, or has the wording of an
-    ``added`` item or a ``disputed`` decision.
+    ``added`` item or a ``disputed`` one.
     """
     refs = set(_ROW.findall(original))
     text = _sealed(text, original, disputed, added)

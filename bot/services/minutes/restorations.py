@@ -126,10 +126,9 @@ def _attendance(
     attendance: Attendance, undone: Sequence[NotesImport], redone: Sequence[NotesImport]
 ) -> Attendance:
     for each in reversed(undone):
-        if each.attendance_read:  # an attendance report holds for any text
-            attendance = merge_attendance(
-                attendance, old=each.attendance_after, new=each.attendance_before
-            )
+        attendance = merge_attendance(
+            attendance, old=each.attendance_after, new=each.attendance_before
+        )
     for each in redone:
         attendance = merge_attendance(
             attendance, old=each.attendance_before, new=each.attendance_after

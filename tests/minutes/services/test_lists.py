@@ -11,6 +11,7 @@ from bot.domain.minutes import lists, outcomes
 from bot.domain.minutes.drafts import NotesItem, NotesItemKind
 from bot.services import decisions
 from bot.services.actions import commands as actions
+from bot.services.meetings import attendance
 from bot.services.minutes import commands as minutes
 from templates.minutes import document, moves, printing
 
@@ -27,6 +28,7 @@ from support.meetings.listed_minutes import (
 )
 from support.meetings.monthly_minutes import after_first_minutes, owner_of, shown, table
 
+TRANSCRIPT = "WEBVTT\n\n00:00:01.000 --> 00:00:04.000\n<v Piet Sousa>Hello.</v>\n"
 EDITS = [
     (GREEN, f"{GREEN}\n{FRENCH}"),
     (ROOM, f"{ROOM}\n{SLIDES}"),
@@ -499,3 +501,50 @@ def test_corrected_notes_keep_the_own_list_of_rewritten_minutes(group):
     group.save(1, NOTES.replace("green", "blue"))
 
     assert body(group) == text.replace("green", "blue")
+
+
+def test_action_that_is_saved_again_gets_its_line_back(group):
+    apply_edit(group, ROOM, SLIDES)
+    view = group.preview(1, f"We met.\n\n{NOTES}")
+    index = [item.link for item in view.draft.items].index("A-1")
+
+    assert group.confirm(view, {index: True}).is_posted
+    assert ROOM in body(group)
+    assert group.changes(1) is None
+
+
+@pytest.mark.parametrize("is_in_notes", [False, True])
+def test_edited_attendance_is_recorded_after_a_preview(group, is_in_notes):
+    first = group.record(1).present.clusters
+    other = "Lisbon Health Cluster"
+    change = ("Anna Tamm\n", "Anna Tamm, Piet Sousa\n")
+    if not is_in_notes:
+        change = ("## Present\n\n", f"## Present\n\n- {other}\n")
+
+    view = group.edit(1, *change)
+    assert f"Added to the attendance:* {other}" in shown(view)
+    group.confirm(view)
+    assert group.confirm(group.preview(1, f"We met.\n\n{NOTES}")).is_posted
+
+    assert {*group.record(1).present.clusters} == {*first, other}
+    assert body(group).count(f"- {other}\n") == 1
+    assert group.restore(1, 1) is None
+    assert group.record(1).present.clusters == first
+
+
+@pytest.mark.parametrize("source", ["notes", "Slack", "transcript"])
+def test_text_does_not_undo_a_later_correction_of_the_attendance(group, source):
+    number = 1
+    if source == "Slack":
+        number = 2
+        group.after(2)
+        group.group.note("Present: Anna Tamm")
+        group.save(2, "")
+    elif source == "transcript":
+        group.save(1, TRANSCRIPT)
+    sheet = group.do(attendance.editable_sheet, text=str(number))
+    assert sheet.stored.attendance.present
+
+    group.do(attendance.record, number=number, digest=sheet.stored.digest, values={})
+
+    assert group.changes(number) is None

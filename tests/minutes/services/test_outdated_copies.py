@@ -8,7 +8,7 @@ from bot.services.actions import commands as actions
 from bot.services.minutes import commands as minutes
 from bot.services.minutes import restorations
 from bot.services.minutes.notes import drafts
-from templates.minutes import document
+from templates.minutes import document, printing
 
 from support.databases import stored
 from support.meetings.monthly_minutes import (
@@ -330,3 +330,42 @@ def test_removed_row_with_another_date_is_not_called_a_copy(group):
     group.save(1, "Decision: Buy a van")
 
     assert "were corrected" not in group.save(2, table(ROOM.replace("June", "July")))
+
+
+def test_older_files_date_does_not_undo_later_minutes(group):
+    group.save(2, NOTES.replace("1 June", "9 June"))
+
+    assert "copied from an older file" in group.save(3, NOTES)
+    assert group.actions()[0].due_on == date(2027, 6, 9)
+
+
+@pytest.mark.parametrize("text", ["Buy a red van", "We rent a bus"])
+def test_leftover_decision_is_not_recorded_again_unasked(group, text):
+    group.group.decide("We rent a bus")
+    group.reword("Buy a red van")
+    group.save(2, "Decision: Meet in Porto")
+    before = group.decisions()
+
+    assert "has the same wording" in group.save(3, f"Decision: {text}.")
+    assert group.decisions() == before
+
+
+def test_copy_without_its_lists_keeps_no_printed_numbers(group):
+    printed = printing.printable(group.record(1).newest.body)
+    copy = printed[printed.index("Decision:") :]
+    assert "Book a room (recorded as" in copy
+
+    group.save(2, copy)
+
+    assert group.actions()[0].title == "Book a room"
+    assert "(recorded as" not in group.record(2).newest.body
+
+
+def test_own_attendance_replaces_the_untouched_list_of_a_copy(group):
+    printed = printing.printable(group.record(1).newest.body)
+    first = group.record(1).meeting.attendance.present
+
+    group.save(2, printed.replace("Present: Anna Tamm", "Present: Piet Sousa"))
+
+    (present,) = group.record(2).meeting.attendance.present
+    assert present not in first

@@ -482,3 +482,13 @@ def test_wrong_weekday_does_not_move_a_date(group):
     text = "Action: Anna to send the map by Friday 12 May"
 
     assert group.preview(2, text).draft.items[0].due == date(2027, 5, 12)
+
+
+def test_printed_note_on_further_actions_follows_the_last_row(group):
+    group.save(
+        2, "[Write Yes or No.]\n\nAction: Piet to call by 3 May\n\n" + table(*ROWS)
+    )
+
+    printed = printing.printable(group.record(2).newest.body)
+
+    assert printed.index("| Send the logos") < printed.index("Further actions")

@@ -1,4 +1,4 @@
-"""Find last month's table where it was left in beside its updated copy."""
+"""Find last month's table or attendance, left in beside this month's."""
 
 import html
 import re
@@ -8,6 +8,7 @@ from typing import NamedTuple
 from bot.domain.common.folding import letters_only
 
 _TABLE = re.compile(r"(?m)(?:^(?:\||[^\t\n]*\t).*\n?){2,}")
+_ATTENDANCE = re.compile(r"(?m)^\W{0,9}Present\W{0,9}\n((?:[^#\n].*\n|\n)+)")
 _Row = tuple[str, ...]
 
 
@@ -39,6 +40,16 @@ def without_old_tables(text: str, earlier: Iterable[str]) -> str:
                 tables.remove(table)
     kept = {each.text for each in tables}
     return _TABLE.sub(lambda match: match[0] if match[0] in kept else "", text)
+
+
+def without_old_attendance(text: str, earlier: Iterable[str]) -> str:
+    """Return a copy of printed minutes without its attendance list, if untouched."""
+    section = _ATTENDANCE.search(text)
+    known = (_ATTENDANCE.search(html.unescape(body)) for body in earlier)
+    lists = {letters_only(each[1]) for each in known if each}
+    if section and letters_only(section[1]) in lists:
+        return f"{text[: section.start(1)]}\n{text[section.end() :]}"
+    return text
 
 
 def _tables(text: str) -> list[_Table]:

@@ -76,6 +76,7 @@ def propose(
     items = (conflicts.with_conflict(item, history) for item in draft.items)
     if parsed.is_template:
         items = (prefilled.without_guess(item, history, prepared) for item in items)
+    items = (conflicts.unless_repeated(item, history) for item in items)
     approved = {ref: None for each in earlier if draft.text for ref in each.approved}
     return replace(
         draft,

@@ -2,7 +2,7 @@
 
 import html
 import uuid
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import date
 from functools import partial
@@ -39,9 +39,12 @@ from bot.domain.minutes.notes import (
     match_existing,
     parse_notes,
 )
-from bot.domain.minutes.notes.leftovers import without_old_tables
+from bot.domain.minutes.notes.leftovers import (
+    without_old_attendance,
+    without_old_tables,
+)
 from bot.domain.minutes.notes.parts import split_meetings
-from bot.domain.minutes.notes.template.places import introduction
+from bot.domain.minutes.notes.template.places import introduction, is_printed
 from bot.domain.minutes.text import join
 from bot.domain.minutes.wordings import WITHDRAWAL_MARK
 from bot.paper_import.erased_names import find_erased
@@ -222,7 +225,11 @@ def _read_meeting(
     if meeting is None and not isinstance(held, date):
         meeting = minutes_drafts.match_meeting(parsed, past, today=work.today)
     day = meeting.starts_local.date() if meeting else day
-    current = _current_text(work, text, past, day) if parsed.actions else text
+    if shorter := _with_own_attendance(work, text, past, day, index):
+        text = shorter
+        parsed = _parse(text, day, index)
+    recent = _recent_minutes(work, past, day)
+    current = without_old_tables(text, recent) if parsed.actions else text
     if (day != guess and parsed.actions) or current != text:
         parsed = _parse(current, day, index)  # "by Friday" counts from the meeting
     is_notes = parsed.kind is TextKind.NOTES
@@ -314,17 +321,24 @@ def find_meeting(past: Sequence[Meeting], held: int | date | None) -> Meeting | 
     return next((m for m in past if held in {m.number, m.starts_local.date()}), None)
 
 
-def _current_text(
-    work: UnitOfWork, text: str, past: Sequence[Meeting], day: date
-) -> str:
-    """Return notes without the tables that are left over from recent minutes."""
+def _with_own_attendance(
+    work: UnitOfWork, text: str, past: Sequence[Meeting], day: date, index: OwnerIndex
+) -> str | None:
+    """Return a copy without its old attendance list, if it has one of its own too."""
+    if not is_printed(text):
+        return None
+    shorter = without_old_attendance(text, _recent_minutes(work, past, day))
+    return shorter if shorter != text and _parse(shorter, day, index).present else None
+
+
+def _recent_minutes(
+    work: UnitOfWork, past: Sequence[Meeting], day: date
+) -> Iterator[str]:
+    """Yield the minutes that notes may have been copied from, oldest first."""
     earlier = [each for each in past if each.starts_local.date() < day]
-    bodies = (
-        version.body
-        for meeting in reversed(earlier[:_COPIED_MEETINGS])
-        for version in minutes_rows.versions(work.session, meeting.id)
-    )
-    return without_old_tables(text, bodies)
+    for meeting in reversed(earlier[:_COPIED_MEETINGS]):
+        for version in minutes_rows.versions(work.session, meeting.id):
+            yield version.body
 
 
 def _parse(text: str, day: date, index: OwnerIndex) -> ParsedNotes:

@@ -15,7 +15,12 @@ from bot.domain.minutes.approvals import Approval
 from bot.domain.minutes.corrections import link_edited_decisions
 from bot.domain.minutes.drafts import ITEM_FIELDS, NotesDraft, NotesItem
 from bot.domain.minutes.history import History
-from bot.domain.minutes.imports import ImportedItem, ItemValues, NotesItemKind
+from bot.domain.minutes.imports import (
+    ImportedItem,
+    ItemValues,
+    NotesItemKind,
+    merge_attendance,
+)
 from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, query
 from bot.services.minutes import approvals, live
@@ -44,12 +49,13 @@ def changes(
     if record.newest is None:
         return parser.read(work, "", names=names, held=number) if record.notes else None
     applied = edits.last_applied(record.versions)
-    draft = compare(work, record, applied, compose(record, ""), names)
+    body = edits.with_attendance_of(compose(record, ""), record.newest.body)
+    draft = compare(work, record, applied, body, names)
     if (restored := record.newest.notes_import) and not draft.approvals:
         stated = dict.fromkeys(restored.approved, True)
         offers = approvals.propose(work, draft.held_on, stated, restored.approved)
         draft = replace(draft, approvals=tuple(a for a in offers if not a.is_reversal))
-    return draft if draft.items or draft.approvals else None
+    return draft if draft.items or draft.approvals or draft.has_proposals else None
 
 
 @query(Permission.WRITE_MINUTES)
@@ -95,7 +101,7 @@ def compare(
     names: SlackNames,
 ) -> NotesDraft:
     """Return a draft with the changes to the records that earlier texts do not make."""
-    draft = _blank(work, record)
+    draft = _with_attendance(work, record, earlier[-1], body, names)
     unmarked = edits.marked_records(earlier[-1]) - edits.marked_records(body)
     is_same = {edits.written_text(e) for e in earlier} <= {edits.written_text(body)}
     if is_same and not unmarked:
@@ -115,6 +121,25 @@ def compare(
     draft = outcomes.describe(draft, note_items.history_of(work, draft))
     is_different = any(map(_makes_difference, draft.items))
     return draft if is_different else replace(draft, items=())
+
+
+def _with_attendance(
+    work: UnitOfWork, record: MinutesSource, before: str, after: str, names: SlackNames
+) -> NotesDraft:
+    """Return a draft with the edits to the attendance, in the notes or its section."""
+    stored = attendance = record.meeting.attendance
+    for part in (edits.written_text, edits.attendance_of):
+        texts = part(before), part(after)
+        if before != lists.NOTES and texts[0] != texts[1]:
+            old, new = (
+                parser.attendance_in(work, text, names, record.meeting)
+                for text in texts
+            )
+            attendance = merge_attendance(attendance, old=old, new=new)
+    draft = _blank(work, record)
+    if attendance == stored:
+        return draft
+    return replace(draft, attendance=attendance, stored_attendance=stored)
 
 
 def declined(work: UnitOfWork, meeting: Meeting, names: SlackNames) -> set[object]:

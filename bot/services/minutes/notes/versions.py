@@ -97,8 +97,10 @@ class NewVersion:
         body = tidy_body(self._compose(record, notes))
         if draft.text or record.newest is None:
             return body
-        if draft.edit_of:
-            body = edits.with_attendance_of(body, record.newest.body)
+        written = record.newest.body
+        is_generated = edits.attendance_of(written) == edits.attendance_of(self._before)
+        if draft.edit_of and not (draft.has_edited_attendance and is_generated):
+            body = edits.with_attendance_of(body, written)
         return self._with_changed_records(record, body)
 
     def _with_changed_records(self, record: MinutesSource, body: str) -> str:
@@ -137,9 +139,13 @@ class NewVersion:
         return body
 
     def _disputed(self) -> list[str]:
-        conflicts = (i for i in self._draft.items if i.is_decision and i.is_conflict)
-        # A withdrawn decision that stays unticked keeps the edit that removed it.
-        return [item.cells.text for item in conflicts if item.current or item.selected]
+        """Return the wordings of the lines on which the notes overrule any edit."""
+        return [
+            item.cells.text
+            for item in self._draft.items
+            if item.is_conflict and item.is_editable and item.cells.text
+            if item.selected or (item.is_decision and item.current)
+        ]
 
     def _reason(self) -> str:
         if self._draft.edit_of:

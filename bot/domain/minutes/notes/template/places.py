@@ -118,7 +118,8 @@ class PlacedLine:
 def is_template(text: str) -> bool:
     """Whether a text was written in a template, or over Convenor's own minutes."""
     text = _BRACKET.sub("", text)
-    return bool(_HINT.search(text) or _COLUMNS.search(text) or _OWN_MINUTES.match(text))
+    has_own_words = any(each.search(text) for each in (_HINT, _COLUMNS, _NUMBER_TAG))
+    return has_own_words or is_printed(text)
 
 
 def is_printed(text: str) -> bool:
