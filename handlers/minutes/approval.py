@@ -218,13 +218,17 @@ def _resolve_correction(request: Request) -> None:
 
 def _restore(request: Request) -> None:
     button = request.value_as(MinutesButton)
-    request.save(
+    before = _load_record(request).revision
+    restored = request.save(
         restorations.restore,
         number=button.number,
         revision=button.revision,
         compose=document.compose,
     )
-    request.reply(minutes_messages.restored(_load_record(request)))
+    if restored.revision == before:
+        request.reply(minutes_messages.NOTHING_TO_RESTORE)
+    else:
+        request.reply(minutes_messages.restored(_load_record(request)))
     notes.offer_changes(request, button.number)
 
 

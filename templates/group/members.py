@@ -16,6 +16,7 @@ from bot.domain.group.members import (
     MemberEntry,
     ProposalNotice,
     Roster,
+    can_represent_cluster,
 )
 from bot.domain.group.models import Membership, ProposalState, Sig
 from templates.common import buttons, pagination
@@ -419,6 +420,8 @@ def changed(entry: MemberEntry) -> Post:
     text = f"{member_name(entry.member)} now has the role *{_role(entry)}*"
     text += f" ({mrkdwn(entry.cluster.name)})." if entry.cluster else "."
     membership = entry.member.membership
+    if not can_represent_cluster(membership.role):
+        text += " In this role they don't represent a cluster, in votes or at meetings."
     may_vote = membership.role in Permission.VOTE.roles and membership.is_confirmed
     if entry.cluster is not None and may_vote and not entry.is_voting:
         text += " They can cast or change its vote, as its representative can."

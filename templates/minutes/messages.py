@@ -11,7 +11,6 @@ from bot.domain.minutes import (
     MinutesVersion,
     SavedFeedback,
 )
-from bot.domain.minutes.ancestry import Restored
 from bot.domain.minutes.documents import GroupDesign
 from templates.common.files import CREATION_FAILED, NO_PERMISSION, DeliveryMessages
 from templates.common.messages import (
@@ -49,6 +48,7 @@ RESTORE = "minutes_restore"
 FILES = "minutes_files"
 CANVAS = "minutes_canvas"
 RESOLVED = paragraph("Marked as resolved.")
+NOTHING_TO_RESTORE = paragraph("The minutes are already the same as that version.")
 NO_CANVAS = paragraph(
     "I can't create canvases in this workspace, so I'll send you files instead."
 )
@@ -258,11 +258,8 @@ def saved(record: MinutesSource) -> Post:
 def restored(record: MinutesSource) -> Post:
     """Confirm that an earlier version has been restored."""
     ref = record.meeting.ref
-    if record.newest is None or not Restored.match(record.newest.reason):
-        text = f"The minutes of {ref} are already the same as that version."
-        return paragraph(text, minutes_button(record.meeting.number))
     text = f"Restored as version {record.revision} of the minutes of {ref}."
-    notes = record.newest.notes_import
+    notes = record.newest.notes_import if record.newest else None
     if notes and notes.has_changes:
         text += " Its attendance, decisions and actions apply again."
     if notes and notes.unapproved:

@@ -62,6 +62,8 @@ def unless_edited(
     """
     before = [each for each in original if _states(each, item)]
     is_stated = any(_states(each, item) for each in edited)
+    if before and not is_stated:
+        item = replace(item, removed_wording=before[0].cells.text)
     if not item.is_editable:
         is_undoing = is_stated and not before
     elif not item.numbers:

@@ -9,7 +9,7 @@ from bot.domain.common.comparing.merging import merge_texts
 from bot.domain.minutes import lists
 from bot.domain.minutes.ancestry import Restored, ancestry_of, parent_of
 from bot.domain.minutes.imports import ImportedItem, NotesImport
-from bot.domain.minutes.merging import merge_edits
+from bot.domain.minutes.merging import Wordings, merge_edits
 from bot.domain.minutes.models import (
     LATER_ADDITIONS,
     MinutesSource,
@@ -81,19 +81,22 @@ def _ancestry(versions: Sequence[MinutesVersion]) -> list[MinutesVersion]:
 def keep_edits(
     composed: str,
     versions: Sequence[MinutesVersion],
-    disputed: Sequence[str] = (),
-    added: Sequence[str] = (),
+    wordings: Wordings | None = None,
+    recorded: str = "",
 ) -> MergedText:
     """Carry edits over to newly composed minutes, except where those changed too.
 
-    The notes from Slack have their edits already.
+    The notes from Slack have their edits already. ``recorded`` is generated from the
+    records before the notes changed them.
     """
     texts = edited_text(versions)
     if texts is None:
         return MergedText(composed)
     parts = (_split_slack_notes(each) for each in (*texts, composed))
     (original, _), (edited, _), (text, from_slack) = parts
-    body, conflicts = merge_edits(original, edited, text, disputed, added)
+    if attendance_of(edited) != attendance_of(original):  # the record has followed
+        original = with_attendance_of(original, recorded)
+    body, conflicts = merge_edits(original, edited, text, wordings or Wordings())
     if from_slack:
         body = join([body, lists.SLACK_NOTES, from_slack])
     if not lists.is_rewritten(texts[1]):

@@ -1,5 +1,6 @@
 """The record of one import of notes: what they said, and their attendance."""
 
+from collections.abc import Iterable
 from dataclasses import dataclass, field
 from datetime import date, datetime
 from enum import StrEnum
@@ -140,6 +141,17 @@ class NotesImport:
         is_same_attendance = self.attendance_before == self.attendance_after
         has_records = self.has_statements or self.actions or self.decisions
         return bool(has_records or self.has_approvals) or not is_same_attendance
+
+
+def attendance_without(
+    attendance: Attendance, imports: Iterable[NotesImport]
+) -> Attendance:
+    """Undo the imports' changes, newest first, except what has been changed since."""
+    for each in imports:
+        attendance = merge_attendance(
+            attendance, old=each.attendance_after, new=each.attendance_before
+        )
+    return attendance
 
 
 def merge_attendance(

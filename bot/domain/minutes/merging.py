@@ -2,7 +2,8 @@
 
 import html
 import re
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
+from typing import NamedTuple
 
 from bot.domain.common.comparing.diff import changed_ranges
 from bot.domain.common.comparing.merging import merge_texts
@@ -16,16 +17,24 @@ _HARD_BREAK = "\n\0break\0"
 _TAG = re.compile(r"\0(?:[AD]-\d+|break)?\0")
 
 
-def merge_edits(
-    original: str, edited: str, text: str, disputed: Sequence[str], added: Sequence[str]
-) -> tuple[str, int]:
-    """Return a text with the original's edits, and how many it has replaced instead.
+class Wordings(NamedTuple):
+    """The items of new notes whose lines take no edits.
 
-    A line takes no edits if it is another sentence now, or has the wording of an
-    ``added`` item or a ``disputed`` one.
+    They are ``disputed`` with an edit, newly ``added``, or were ``removed`` by an edit.
     """
+
+    disputed: Sequence[str] = ()
+    added: Sequence[str] = ()
+    removed: Sequence[str] = ()
+
+
+def merge_edits(
+    original: str, edited: str, text: str, wordings: Wordings
+) -> tuple[str, int]:
+    """Return a text with the original's edits, and how many it has replaced instead."""
     refs = set(_ROW.findall(original))
-    text = _sealed(text, original, disputed, added)
+    edited = _with_lines_back(original, edited, text, wordings)
+    text = _sealed(text, original, wordings)
     tagged = (_tagged(each, refs) for each in (original, edited, text))
     merged = merge_texts(*_with_reworded_lines(*tagged))
     edited, body = map(_untagged, merged)
@@ -33,27 +42,44 @@ def merge_edits(
     return body, len([*conflicts])
 
 
-def _sealed(
-    text: str, original: str, disputed: Sequence[str], added: Sequence[str]
-) -> str:
-    """Tag the words of the lines that take no edits, so that any edit conflicts."""
+def _with_lines_back(original: str, edited: str, text: str, wordings: Wordings) -> str:
+    """Put back the removed items that the notes change or insist on.
+
+    An item that was written in such a line's place then stays beside it, whole.
+    """
+    before, after, new = (each.split("\n") for each in (original, edited, text))
+    for span in reversed([*changed_ranges(before, after)]):
+        written = "\n".join(after[span.new_start : span.new_end])
+        removed = [each for each in wordings.removed if not _has_any(written, [each])]
+        back = []
+        for line in before[span.start : span.end]:
+            is_wanted = line not in new or _has_any(line, wordings.disputed)
+            if is_wanted and _has_any(line, removed):
+                back += [line] if line.lstrip().startswith(("|", "- ")) else [line, ""]
+        after[span.new_start : span.new_start] = back
+    return "\n".join(after)
+
+
+def _sealed(text: str, original: str, wordings: Wordings) -> str:
+    """Tag the words of the lines that take no edits, so that any edit conflicts.
+
+    Among them are the lines that are another sentence now.
+    """
     known = set(original.split("\n"))
     replaced = [set(line.split()) for line in known - set(text.split("\n"))]
-    added = [_letters(each) for each in added]
-    disputed = [_letters(each) for each in disputed]
     lines = []
     for line in text.split("\n"):
-        letters = _letters(html.unescape(line))
-        is_sealed = any(each in letters for each in disputed)
+        is_sealed = _has_any(line, wordings.disputed)
         if line not in known:
-            is_added = any(each in letters for each in added)
+            is_added = _has_any(line, wordings.added)
             is_sealed = is_sealed or is_added or not _is_variant(line, replaced)
         lines.append(_WORD_END.sub("\0\0", line) if is_sealed else line)
     return "\n".join(lines)
 
 
-def _letters(text: str) -> str:
-    return letters_only(text).casefold()
+def _has_any(markdown: str, wordings: Iterable[str]) -> bool:
+    letters = letters_only(html.unescape(markdown)).casefold()
+    return any(letters_only(each).casefold() in letters for each in wordings)
 
 
 def _is_variant(line: str, replaced: Sequence[set[str]]) -> bool:

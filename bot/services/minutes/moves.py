@@ -12,7 +12,7 @@ from bot.domain.minutes import MinutesSource, MinutesVersion, edits
 from bot.domain.minutes import rules as minutes_rules
 from bot.domain.minutes.corrections import imports_in_force
 from bot.domain.minutes.history import minuted_at, withdrawn_with
-from bot.domain.minutes.imports import NotesImport, merge_attendance
+from bot.domain.minutes.imports import NotesImport, attendance_without, merge_attendance
 from bot.domain.minutes.withdrawals import Withdrawal
 from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query
@@ -63,7 +63,9 @@ def move(
     versions = _chosen_versions(form, source)
     form.raise_errors()
     target, is_added = note_commands.held_meeting(work, held)
-    _require_no_slack_notes(live.load_record(work, target), source.meeting)
+    earlier = live.load_record(work, target)
+    _require_no_slack_notes(earlier, source.meeting)
+    unapproved = approvals.keep_only(work, target, ())
     moving = {version.revision for version in versions}
     replaced = [
         each
@@ -71,7 +73,7 @@ def move(
         if each.is_in_force and each.is_minuted and not each.is_added_by_hand
     ]
     changed = _move_statements(work, source.meeting, target, moving, replaced)
-    record = _move_attendance(work, target, versions, names)
+    record = _move_attendance(work, earlier, versions, names)
     approved = [ref for each in imports_in_force(versions) for ref in each.approved]
     moved = tuple(approvals.move(work, source.meeting, target, approved))
     minutes = record_to_print(work, target.number, is_added=is_added)
@@ -83,6 +85,7 @@ def move(
         edited_items=edits.edited_items(versions),
         added_meeting=is_added,
         approved=moved,
+        unapproved=unapproved,
         replaced=tuple(each.subject for each in replaced),
     )
     minutes_commands.publish(
@@ -97,7 +100,7 @@ def move(
     withdrawal = withdrawals.retract(
         work, source.meeting, versions, undone=versions, reason=reason
     )
-    withdrawal = replace(withdrawal, replaced=changed)
+    withdrawal = replace(withdrawal, replaced=(*changed, *(a.ref for a in unapproved)))
     return withdrawals.without_added_meeting(work, withdrawal, versions), target
 
 
@@ -144,7 +147,8 @@ def _moved_text(
     if not edits.notes_section(versions[-1].body):
         return compose(minutes, versions[-1].body), ""
     unedited = compose(minutes, edits.notes_section(original))
-    return edits.keep_edits(unedited, versions).body, unedited if texts else ""
+    body = edits.keep_edits(unedited, versions, recorded=unedited).body
+    return body, unedited if texts else ""
 
 
 def _movable(work: UserUnitOfWork, meeting: Meeting) -> MinutesSource:
@@ -224,22 +228,23 @@ def _restated(
 
 def _move_attendance(
     work: UserUnitOfWork,
-    target: Meeting,
+    earlier: MinutesSource,
     versions: Sequence[MinutesVersion],
     names: SlackNames,
 ) -> NotesImport:
     """Save the notes' attendance for their new meeting, and return their import."""
-    imports = [each for each in imports_in_force(versions) if each.has_text]
-    record = imports[0] if imports else NotesImport(has_text=True)
-    read = parser.attendance_in(
-        work, edits.notes_text(versions[-1].body), names, target
-    )
+    imports = imports_in_force(versions)
+    record = next((e for e in imports if e.has_text), NotesImport(has_text=True))
+    target = earlier.meeting
+    replaced = (each for each in imports_in_force(earlier.versions) if each.has_text)
+    kept = replace(target, attendance=attendance_without(target.attendance, replaced))
+    read = parser.attendance_in(work, edits.notes_text(versions[-1].body), names, kept)
     if record.is_template and record.attendance_read:  # its table is not in the text
         read = record.attendance_read
     attendance = read
-    if record.attendance_read:  # keep the changes that were made in the preview
+    if record.attendance_read:  # keep the changes that were made in previews
         attendance = merge_attendance(
-            read, old=record.attendance_read, new=record.attendance_after
+            read, old=record.attendance_read, new=imports[0].attendance_after
         )
     note_commands.save_attendance(work, target, attendance, target.attendance)
     return replace(

@@ -10,7 +10,12 @@ from bot.domain.meetings import Attendance
 from bot.domain.minutes import MinutesSource, MinutesVersion, edits, lists
 from bot.domain.minutes import rules as minutes_rules
 from bot.domain.minutes.ancestry import Restored, ancestry_of, statements_at
-from bot.domain.minutes.imports import NotesImport, Reverted, merge_attendance
+from bot.domain.minutes.imports import (
+    NotesImport,
+    Reverted,
+    attendance_without,
+    merge_attendance,
+)
 from bot.services.group.unit_of_work import UserUnitOfWork, command
 from bot.services.minutes import approvals, statements
 from bot.services.minutes.commands import add_version, after_change, lock_meeting
@@ -125,10 +130,7 @@ def _imports(
 def _attendance(
     attendance: Attendance, undone: Sequence[NotesImport], redone: Sequence[NotesImport]
 ) -> Attendance:
-    for each in reversed(undone):
-        attendance = merge_attendance(
-            attendance, old=each.attendance_after, new=each.attendance_before
-        )
+    attendance = attendance_without(attendance, reversed(undone))
     for each in redone:
         attendance = merge_attendance(
             attendance, old=each.attendance_before, new=each.attendance_after

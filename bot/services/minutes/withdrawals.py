@@ -223,9 +223,7 @@ def _undo_attendance(
 ) -> None:
     """Put back the attendance, except what has been changed again since."""
     current = get_by_number(work, meeting.number).attendance
-    attendance = imports.merge_attendance(
-        current, old=record.attendance_after, new=record.attendance_before
-    )
+    attendance = imports.attendance_without(current, [record])
     if attendance != current:
         attendance_rows.save(work.session, work.sig.id, meeting.id, attendance)
         work.audit("marked attendance", "meeting", meeting.id)

@@ -386,7 +386,7 @@ def test_role_can_be_given_to_new_user_but_not_bot(slack, convenor, estonia):
     chair.fill({"role": "secretariat"})
     assert chair.submit().errors == {}
     slack.wait_until(
-        lambda: messages_with(chair, CHANNEL, "<@UNEW> now has the role *Secretariat*")
+        lambda: messages_with(chair, CHANNEL, "role *Secretariat*. In this role they")
     )
 
     newcomer = slack.person("UNEW")

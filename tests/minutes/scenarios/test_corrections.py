@@ -143,7 +143,7 @@ def test_withdrawn_minutes_leave_the_channel_and_can_be_restored(group, slack, t
 
     chair.press(open_minutes(group, chair, "Withdrawn. Here"), "Versions")
     chair.press(group.wait_for(chair, "Withdrawn on"), "Restore")
-    chair.press(group.wait_for(chair, "restored as version 2"), "Open minutes")
+    chair.press(group.wait_for(chair, "Restored as version 2"), "Open minutes")
     chair.press(group.wait_for(chair, "Draft (version 2)"), "Circulate")
     group.wait_for(chair, "have been circulated")
     tick(group.convenor)

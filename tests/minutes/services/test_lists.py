@@ -1,5 +1,6 @@
 """The lists in minutes follow the records, which follow the notes after a preview."""
 
+import re
 from datetime import date
 
 import pytest
@@ -509,7 +510,7 @@ def test_action_that_is_saved_again_gets_its_line_back(group):
     index = [item.link for item in view.draft.items].index("A-1")
 
     assert group.confirm(view, {index: True}).is_posted
-    assert ROOM in body(group)
+    assert re.findall("Action: .*2027", body(group)) == [ROOM, SLIDES]
     assert group.changes(1) is None
 
 
@@ -548,3 +549,27 @@ def test_text_does_not_undo_a_later_correction_of_the_attendance(group, source):
     group.do(attendance.record, number=number, digest=sheet.stored.digest, values={})
 
     assert group.changes(number) is None
+
+
+@pytest.mark.parametrize("answer", ["saved", "unticked", "none"])
+def test_replaced_line_is_never_spliced_with_the_notes_change(group, answer):
+    other = "Action: Piet Sousa to call the mayor by 1 June 2027"
+    view = group.edit(1, ROOM, other)
+    if answer != "none":
+        group.confirm(view, {1: answer == "saved"})
+    resent = ROOM.replace("1 June", "9 June")
+
+    group.save(1, NOTES.replace(ROOM, resent))
+
+    assert re.findall("Action: .*2027", body(group)) == [resent, other]
+
+
+@pytest.mark.parametrize("listed", ["{0}\n{1}", "{1}\n{0}"])
+def test_edited_attendance_list_has_each_cluster_once_after_new_notes(group, listed):
+    names = "- Tallinn Health Cluster", "- Lisbon Health Cluster"
+    group.confirm(group.edit(1, f"{names[0]}\n", f"{listed.format(*names)}\n"))
+
+    result = group.confirm(group.preview(1, f"We met.\n\n{NOTES}"))
+
+    assert [body(group).count(name) for name in names] == [1, 1]
+    assert (result.is_posted, result.replaced_edits) == (True, 0)

@@ -369,3 +369,13 @@ def test_own_attendance_replaces_the_untouched_list_of_a_copy(group):
 
     (present,) = group.record(2).meeting.attendance.present
     assert present not in first
+
+
+@pytest.mark.parametrize("name", ["Lisbon Health Cluster", "Tom Bell"])
+def test_copied_apologies_are_only_kept_as_text_if_not_recorded(group, name):
+    printed = printing.printable(group.record(1).newest.body)
+    copy = printed.replace("Cluster\n", f"Cluster\n\nApologies: {name}.\n", 1)
+
+    group.save(2, copy)
+
+    assert group.record(2).newest.body.count(f"Apologies: {name}.") == 1

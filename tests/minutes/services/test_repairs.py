@@ -272,3 +272,18 @@ def test_any_date_above_the_attendance_starts_a_part(group):
     )
 
     assert "450" not in group.preview(2, text).draft.text
+
+
+def test_move_takes_back_the_attendance_and_approvals_that_it_replaces(group):
+    template = group.template(2).replace(") |  |", ") | Yes |")
+    group.save(2, f"{template}\n\nApologies: Piet Sousa")
+    assert group.record(2).meeting.attendance.apologies
+    group.save(3, "Present: Anna Tamm\n\nWe met.")
+
+    withdrawal, _ = group.move(3, 2)
+
+    assert not group.record(2).meeting.attendance.apologies
+    assert (group.record(1).approval, withdrawal.replaced) == (None, ("M-1",))
+    group.undo(2)
+    assert group.record(2).meeting.attendance.apologies
+    assert group.record(1).approval.meeting == 2

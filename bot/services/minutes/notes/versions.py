@@ -8,6 +8,7 @@ from bot.domain.meetings import Meeting, MinutesStatus
 from bot.domain.minutes import MinutesSource, edits, lists
 from bot.domain.minutes.drafts import NotesDraft
 from bot.domain.minutes.imports import NotesImport
+from bot.domain.minutes.merging import Wordings
 from bot.domain.minutes.notes.lines import normalise_spaces
 from bot.domain.minutes.notes.template.filled_in import written_text
 from bot.domain.minutes.text import tidy_body
@@ -47,21 +48,18 @@ class NewVersion:
         self._draft = draft
         self._compose = compose
         self._names = names
-        self._before = ""
+        record = record_to_print(work, meeting.number, is_added=False)
+        self._before = self._generate(record)
         self._declined = set[object]()
         if draft.text:
             self._declined = revisions.declined(work, meeting, names)
-        else:  # the existing text stays
-            record = record_to_print(work, meeting.number, is_added=False)
-            self._before = self._generate(record)
 
     def publish(self, record: MinutesSource, notes_import: NotesImport) -> Published:
         """Save it with the earlier edits, and post it if the records follow those."""
         draft = self._draft
         composed = self._composed(record)
         earlier = record.versions if draft.text else ()
-        added = [i.cells.text for i in draft.items if i.cells.text and not i.numbers]
-        text = edits.keep_edits(composed, earlier, self._disputed(), added)
+        text = edits.keep_edits(composed, earlier, self._wordings(), self._before)
         is_unanswered = False
         if text.body != composed:
             notes_import = replace(notes_import, composed=composed)
@@ -138,14 +136,16 @@ class NewVersion:
                 body = with_mark(body, wording, mark)
         return body
 
-    def _disputed(self) -> list[str]:
-        """Return the wordings of the lines on which the notes overrule any edit."""
-        return [
-            item.cells.text
-            for item in self._draft.items
-            if item.is_conflict and item.is_editable and item.cells.text
-            if item.selected or (item.is_decision and item.current)
-        ]
+    def _wordings(self) -> Wordings:
+        items = [i for i in self._draft.items if i.is_editable and i.cells.text]
+        conflicts = (item for item in items if item.is_conflict)
+        # An unticked item keeps the edit, unless that has only reworded a decision.
+        disputed = (i for i in conflicts if i.selected or (i.is_decision and i.current))
+        return Wordings(
+            disputed=[item.cells.text for item in disputed],
+            added=[item.cells.text for item in items if not item.numbers],
+            removed=[item.removed_wording for item in items if item.removed_wording],
+        )
 
     def _reason(self) -> str:
         if self._draft.edit_of:

@@ -133,6 +133,10 @@ class FilledInReader:
         )
 
     def _attendance(self, line: PlacedLine) -> bool:
+        if apologies_line := places.APOLOGIES.fullmatch(line.text):
+            names = apologies_line[1].split(", ")
+            self._absent += map(Attendee, names)
+            return all(map(self._is_exact, names))
         if not line.cells:
             self._present.append(Attendee(line.text))
             return True
@@ -331,12 +335,13 @@ def _with_used_labels(lines: Sequence[PlacedLine]) -> Iterator[PlacedLine]:
 
 def _written(line: PlacedLine, *, is_unread: bool) -> str:
     """Return what the minutes keep of a line."""
-    if line.place is Place.ATTENDANCE:
-        return _attendance_remark(line, is_unread=is_unread) if line.cells else ""
+    if line.place is Place.ATTENDANCE and line.cells:
+        return _attendance_remark(line, is_unread=is_unread)
     if is_unread:
         return line.raw
     is_blank = {
         Place.TITLE: True,
+        Place.ATTENDANCE: True,
         Place.FINISHED: True,
         Place.APPROVAL: not any([*line.cells.values()][1:]),
     }

@@ -63,6 +63,7 @@ _TITLE = re.compile(
 _NUMBER_TAG = re.compile(r" \(recorded as \**[DA]-\d(?:[^()]|\([^()]*\)){0,300}\)")
 # And the date that a new row was given: "| soon (recorded as 3 May 2027) |".
 _DATE_TAG = re.compile(r"(?<=[|\t])[^|\t]{1,200} \(recorded as (\d\d? \w+ \d{4})\)")
+APOLOGIES = re.compile(r"Apologies: (.+)\.")
 _TITLE_LINES = 3
 _ITEM = re.compile(r"(?i)[\s#*]*item \d{1,3}[a-z]?\b")
 _NOTES_LABEL = re.compile(r"^[\s*#]*Notes\**:\**")
@@ -227,4 +228,6 @@ def _paragraph(raw: str, line: NotesLine, listed: Place) -> PlacedLine:
         place = Place.HEADING
     elif line.is_bullet and not line.is_numbered:  # a numbered line may be a heading
         place = listed
+    elif listed is Place.ATTENDANCE and APOLOGIES.fullmatch(text):
+        place = Place.ATTENDANCE
     return PlacedLine(place, raw, text, is_struck="~~" in raw)
