@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
-from bot.domain.actions.statements import Statement
+from bot.domain.actions.statements import Statement, Subject
 from bot.domain.common.errors import InvalidTransitionError, StaleVersionError
 from bot.domain.common.form_input import FormReader, FormValues
 from bot.domain.common.permissions import Permission
@@ -66,13 +66,7 @@ def move(
     earlier = live.load_record(work, target)
     _require_no_slack_notes(earlier, source.meeting)
     unapproved = approvals.keep_only(work, target, ())
-    moving = {version.revision for version in versions}
-    replaced = [
-        each
-        for each in statements.of_meeting(work, target)
-        if each.is_in_force and each.is_minuted and not each.is_added_by_hand
-    ]
-    changed = _move_statements(work, source.meeting, target, moving, replaced)
+    changed, replaced = _move_statements(work, source.meeting, target, versions)
     record = _move_attendance(work, earlier, versions, names)
     approved = [ref for each in imports_in_force(versions) for ref in each.approved]
     moved = tuple(approvals.move(work, source.meeting, target, approved))
@@ -86,7 +80,7 @@ def move(
         added_meeting=is_added,
         approved=moved,
         unapproved=unapproved,
-        replaced=tuple(each.subject for each in replaced),
+        replaced=replaced,
     )
     minutes_commands.publish(
         work,
@@ -178,10 +172,18 @@ def _move_statements(
     work: UserUnitOfWork,
     source: Meeting,
     target: Meeting,
-    moving: set[int],
-    replaced: Sequence[Statement],
-) -> tuple[str, ...]:
-    """Move what these versions say, and return the target's records that change."""
+    versions: Sequence[MinutesVersion],
+) -> tuple[list[str], tuple[Subject, ...]]:
+    """Move what these versions say, in place of what the target's minutes say.
+
+    Returns the target's records that change, and all that its minutes were about.
+    """
+    moving = {version.revision for version in versions}
+    replaced = [
+        each
+        for each in statements.of_meeting(work, target)
+        if each.is_in_force and each.is_minuted and not each.is_added_by_hand
+    ]
     stored = statements.of_meeting(work, source)
     blank = statements.blank_statement(work, target, target.starts_local.date())
     changes = list(withdrawn_with(stored, moving))
@@ -199,16 +201,12 @@ def _move_statements(
             records.add_decision(work, target, moved)
     difference = statements.apply(work, changes)
     statements.notify(work, difference)
-    decisions = {each.decision for each in replaced}
-    actions = {each.action for each in replaced}
-    return (
-        *(
-            new.ref
-            for _, new in difference.decisions
-            if new.decision.number in decisions
-        ),
-        *(new.ref for _, new in difference.actions if new.number in actions),
-    )
+    subjects = tuple(each.subject for each in replaced)
+    refs = [
+        d.ref for _, d in difference.decisions if (None, d.decision.number) in subjects
+    ]
+    refs += [a.ref for _, a in difference.actions if (a.number, None) in subjects]
+    return refs, subjects
 
 
 def _restated(

@@ -219,12 +219,7 @@ def _read_meeting(
     parsed = _parse(text, guess, index)
     if parsed.kind is TextKind.NOTES and len(text) > MAX_NOTES:
         raise InvalidInputError({"text": _TOO_LONG})
-    meeting = find_meeting(past, held)
-    stated = min(parsed.held_on or work.today, work.today)
-    day = held if isinstance(held, date) else stated
-    if meeting is None and not isinstance(held, date):
-        meeting = minutes_drafts.match_meeting(parsed, past, today=work.today)
-    day = meeting.starts_local.date() if meeting else day
+    meeting, day = _meeting_and_day(parsed, past, held, work.today)
     if shorter := _with_own_attendance(work, text, past, day, index):
         text = shorter
         parsed = _parse(text, day, index)
@@ -266,6 +261,18 @@ def _read_meeting(
     return note_items.propose(
         work, draft, parsed, index=index, meeting=meeting, earlier=earlier
     )
+
+
+def _meeting_and_day(
+    parsed: ParsedNotes, past: Sequence[Meeting], held: int | date | None, today: date
+) -> tuple[Meeting | None, date]:
+    """Return the named or inferred meeting, if there is one, and its day."""
+    meeting = find_meeting(past, held)
+    if meeting is None and isinstance(held, date):
+        return None, held
+    meeting = meeting or minutes_drafts.match_meeting(parsed, past, today=today)
+    stated = min(parsed.held_on or today, today)
+    return meeting, meeting.starts_local.date() if meeting else stated
 
 
 def _given_saved_minutes(

@@ -48,8 +48,10 @@ class NewVersion:
         self._draft = draft
         self._compose = compose
         self._names = names
-        record = record_to_print(work, meeting.number, is_added=False)
-        self._before = self._generate(record)
+        self._before = ""
+        if meeting.minutes_status is not MinutesStatus.NONE:
+            record = record_to_print(work, meeting.number, is_added=False)
+            self._before = self._generate(record)
         self._declined = set[object]()
         if draft.text:
             self._declined = revisions.declined(work, meeting, names)
