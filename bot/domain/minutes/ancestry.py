@@ -13,6 +13,20 @@ class Restored(TypedKey, template="Restored from version {revision}"):
     revision: int
 
 
+class MovedTo(
+    TypedKey, template="They belong to M-{number}, and have been moved there."
+):
+    """The reason for withdrawing moved versions. It is stored, so never changes."""
+
+    number: int
+
+
+class MovedFrom(TypedKey, template="From the minutes of M-{number}"):
+    """The reason of the version that a move adds. It is stored, so never changes."""
+
+    number: int
+
+
 def ancestry_of(
     version: MinutesVersion | None, versions: Sequence[MinutesVersion]
 ) -> list[MinutesVersion]:

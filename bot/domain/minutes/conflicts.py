@@ -61,18 +61,23 @@ def unless_edited(
     The other items are those of the earlier notes, before and after they were edited.
     """
     before = [each for each in original if _states(each, item)]
-    is_stated = any(_states(each, item) for each in edited)
-    if before and not is_stated:
-        item = replace(item, removed_wording=before[0].cells.text)
+    after = [each for each in edited if _states(each, item)]
+    if bool(before) != bool(after):
+        item = replace(item, edited_wording=(before or after)[0].cells.text)
     if not item.is_editable:
-        is_undoing = is_stated and not before
+        is_undoing = bool(after) and not before
     elif not item.numbers:
         is_undoing = _is_among(item, original) and not _is_among(item, edited)
     elif item.current is None:
-        is_undoing = bool(before) and not is_stated
+        is_undoing = bool(before) and not after
     else:
         is_undoing = _is_among(item, before) and not item.is_unchanged
     return _unticked(item, _EDITED) if is_undoing else item
+
+
+def undoes_edit(item: NotesItem) -> bool:
+    """Whether ``unless_edited`` has unticked an item."""
+    return item.warning == _EDITED
 
 
 def unless_approval_edited(

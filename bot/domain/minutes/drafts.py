@@ -62,8 +62,8 @@ class NotesItem:
     due on another day. ``is_omitted`` means that only the earlier notes have the item.
     ``reopened`` are the affected copies that open again, and ``overruled_by`` is a
     later meeting whose minutes say something else. ``left_open`` are the copies that
-    stay open although the item closes them. ``removed_wording`` is how the earlier
-    notes had it, if an edit has taken it out of the minutes.
+    stay open although the item closes them. ``edited_wording`` is how the minutes
+    had it before an edit removed it, or have it since an edit added it.
     """
 
     kind: NotesItemKind
@@ -115,7 +115,7 @@ class NotesItem:
     overruled_by: int | None = None
     with_own_date: tuple[int, ...] = ()
     is_omitted: bool = False
-    removed_wording: str = ""
+    edited_wording: str = ""
 
     @property
     def is_decision(self) -> bool:

@@ -195,7 +195,7 @@ def written_part(body: str) -> str:
 
 def written_text(body: str) -> str:
     """Return whatever may state a decision or action, as text that can be parsed."""
-    written = _MARK.sub("", written_part(body))
+    written = without_marks(written_part(body))
     return html.unescape(normalise_spacing(written)) or lists.NOTES
 
 
@@ -203,6 +203,11 @@ def written_texts(body: str) -> tuple[str, str]:
     """Return the written text without its notes from Slack, and those notes."""
     text, *from_slack = _SLACK_HEADING.split(written_text(body), maxsplit=1)
     return text, "".join(from_slack)
+
+
+def without_marks(text: str) -> str:
+    """Return a text without the marks that say where it differs from the records."""
+    return _MARK.sub("", text)
 
 
 def marked_records(text: str) -> set[str]:

@@ -18,14 +18,16 @@ _TAG = re.compile(r"\0(?:[AD]-\d+|break)?\0")
 
 
 class Wordings(NamedTuple):
-    """The items of new notes whose lines take no edits.
+    """The items of new notes that decide which edits are kept.
 
-    They are ``disputed`` with an edit, newly ``added``, or were ``removed`` by an edit.
+    The notes overrule any edit to ``disputed`` and ``added`` ones. An edit has
+    ``removed`` some items, and has added the ``dropped`` ones that are now taken back.
     """
 
     disputed: Sequence[str] = ()
     added: Sequence[str] = ()
     removed: Sequence[str] = ()
+    dropped: Sequence[str] = ()
 
 
 def merge_edits(
@@ -33,16 +35,23 @@ def merge_edits(
 ) -> tuple[str, int]:
     """Return a text with the original's edits, and how many it has replaced instead."""
     refs = set(_ROW.findall(original))
-    edited = _with_lines_back(original, edited, text, wordings)
+    lines = _with_lines_back(original, edited, text, wordings)
+    known = set(original.split("\n"))
+    kept = [
+        each for each in lines if each in known or not _has_any(each, wordings.dropped)
+    ]
+    edited = "\n".join(kept)
     text = _sealed(text, original, wordings)
     tagged = (_tagged(each, refs) for each in (original, edited, text))
     merged = merge_texts(*_with_reworded_lines(*tagged))
     edited, body = map(_untagged, merged)
     conflicts = changed_ranges(edited.split("\n"), body.split("\n"))
-    return body, len([*conflicts])
+    return body, len([*conflicts]) + len(lines) - len(kept)
 
 
-def _with_lines_back(original: str, edited: str, text: str, wordings: Wordings) -> str:
+def _with_lines_back(
+    original: str, edited: str, text: str, wordings: Wordings
+) -> list[str]:
     """Put back the removed items that the notes change or insist on.
 
     An item that was written in such a line's place then stays beside it, whole.
@@ -51,13 +60,13 @@ def _with_lines_back(original: str, edited: str, text: str, wordings: Wordings) 
     for span in reversed([*changed_ranges(before, after)]):
         written = "\n".join(after[span.new_start : span.new_end])
         removed = [each for each in wordings.removed if not _has_any(written, [each])]
-        back = []
-        for line in before[span.start : span.end]:
+        for offset, line in reversed([*enumerate(before[span.start : span.end])]):
             is_wanted = line not in new or _has_any(line, wordings.disputed)
             if is_wanted and _has_any(line, removed):
-                back += [line] if line.lstrip().startswith(("|", "- ")) else [line, ""]
-        after[span.new_start : span.new_start] = back
-    return "\n".join(after)
+                at = min(span.new_start + offset, span.new_end)
+                is_listed = line.lstrip().startswith(("|", "- "))
+                after[at:at] = [line] if is_listed else [line, ""]
+    return after
 
 
 def _sealed(text: str, original: str, wordings: Wordings) -> str:

@@ -45,14 +45,13 @@ class Words:
         """
         if found := [*self.find(wording)]:
             return found
-        start = wording.first_clause()
-        found = [*self.find(start)]
-        return found if len(found) == 1 and len(start.keys) >= _MIN_CLAUSE else []
+        found = [*self.find(wording.first_clause())]
+        return found if len(found) == 1 else []
 
     def first_clause(self) -> "Words":
-        """Return the words up to the first boundary."""
-        end = next((word.end for word in self._words if word.ends_clause), 0)
-        return Words(self.markdown[:end])
+        """Return the words up to the first boundary after any label."""
+        ends = (word.end for word in self._words[_MIN_CLAUSE - 1 :] if word.ends_clause)
+        return Words(self.markdown[: next(ends, 0)])
 
     def is_boundary(self, index: int) -> bool:
         """Whether a sentence, label or table cell ends before this word."""

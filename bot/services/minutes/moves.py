@@ -10,6 +10,7 @@ from bot.domain.common.permissions import Permission
 from bot.domain.meetings import Meeting, MinutesStatus
 from bot.domain.minutes import MinutesSource, MinutesVersion, edits
 from bot.domain.minutes import rules as minutes_rules
+from bot.domain.minutes.ancestry import MovedFrom, MovedTo
 from bot.domain.minutes.corrections import imports_in_force
 from bot.domain.minutes.history import minuted_at, withdrawn_with
 from bot.domain.minutes.imports import NotesImport, attendance_without, merge_attendance
@@ -86,11 +87,11 @@ def move(
         work,
         minutes,
         body,
-        reason=f"{edits.FROM_NOTES}the minutes of {source.meeting.ref}",
+        reason=str(MovedFrom(number=number)),
         is_posted=True,
         notes_import=record,
     )
-    reason = f"They belong to {target.ref}, and have been moved there."
+    reason = str(MovedTo(number=target.number))
     withdrawal = withdrawals.retract(
         work, source.meeting, versions, undone=versions, reason=reason
     )

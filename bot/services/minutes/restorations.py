@@ -4,12 +4,24 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.domain.actions.statements import Subject, contents
-from bot.domain.common.errors import NotFoundError
+from bot.domain.common.errors import InvalidTransitionError, NotFoundError
 from bot.domain.common.permissions import Permission
 from bot.domain.meetings import Attendance
-from bot.domain.minutes import MinutesSource, MinutesVersion, edits, lists
+from bot.domain.minutes import (
+    MinutesSource,
+    MinutesVersion,
+    edits,
+    latest_version,
+    lists,
+)
 from bot.domain.minutes import rules as minutes_rules
-from bot.domain.minutes.ancestry import Restored, ancestry_of, statements_at
+from bot.domain.minutes.ancestry import (
+    MovedFrom,
+    MovedTo,
+    Restored,
+    ancestry_of,
+    statements_at,
+)
 from bot.domain.minutes.imports import (
     NotesImport,
     Reverted,
@@ -19,6 +31,7 @@ from bot.domain.minutes.imports import (
 from bot.services.group.unit_of_work import UserUnitOfWork, command
 from bot.services.minutes import approvals, statements
 from bot.services.minutes.commands import add_version, after_change, lock_meeting
+from bot.services.minutes.live import get_meeting
 from bot.services.minutes.notes.revisions import Compose
 from bot.services.minutes.notes.versions import record_to_print
 from storage.common.database import lock_globally
@@ -39,6 +52,7 @@ def restore(
     minutes_rules.require_open(meeting)
     before = record_to_print(work, number, is_added=False)
     old = _with_its_answer(before.versions, revision)
+    _require_not_moved(work, number, old)
     notes_import = _restore_records(work, before, old)
     body = old.body
     takes_in = old.takes_in
@@ -70,6 +84,22 @@ def _with_its_answer(
     is_answer = following.reason == edits.AFTER_EDIT
     is_together = following.withdrawn_at == version.withdrawn_at
     return following if is_answer and is_together else version
+
+
+def _require_not_moved(work: UserUnitOfWork, number: int, old: MinutesVersion) -> None:
+    """Refuse a version that is in force as another meeting's minutes."""
+    moved = MovedTo.match(old.withdrawn_reason or "")
+    if moved is None:
+        return
+    target = get_meeting(work, moved.number)
+    versions = minutes_rows.versions(work.session, target.id)
+    reasons = (each.reason for each in ancestry_of(latest_version(versions), versions))
+    if str(MovedFrom(number=number)) in reasons:
+        raise InvalidTransitionError(
+            f"This version has been moved to {target.ref}. To bring it back, open "
+            f"/meeting minutes {target.ref} and select Move to another meeting.",
+            next_step=f"/meeting minutes {target.ref}",
+        )
 
 
 def _with_current_lists(

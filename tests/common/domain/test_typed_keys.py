@@ -32,7 +32,7 @@ from bot.domain.meetings.keys import (
     RsvpRefreshKey,
     reminder_minutes_of,
 )
-from bot.domain.minutes.ancestry import Restored
+from bot.domain.minutes.ancestry import MovedFrom, MovedTo, Restored
 from bot.domain.minutes.keys import CirculatedKey, ForwardedNotesKey, WithdrawalKey
 from bot.domain.overview.keys import DowntimeKey, ErasureReviewKey
 from bot.domain.practices.keys import RevisionNoticeKey
@@ -54,6 +54,8 @@ KEYS = {
         number=3, title="Vouchers: a pilot"
     ),
     "R-3 is reopened: Vouchers": ReopeningEntry(number=3, title="Vouchers"),
+    "They belong to M-2, and have been moved there.": MovedTo(number=2),
+    "From the minutes of M-1": MovedFrom(number=1),
     "Restored from version 4": Restored(revision=4),
     "Continues as A-4.": ReplacedBy(number=4),
     "greeting:T1:C2": GreetingKey(team_id="T1", channel_id="C2"),

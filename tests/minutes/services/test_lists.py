@@ -573,3 +573,41 @@ def test_edited_attendance_list_has_each_cluster_once_after_new_notes(group, lis
 
     assert [body(group).count(name) for name in names] == [1, 1]
     assert (result.is_posted, result.replaced_edits) == (True, 0)
+
+
+def test_ticking_both_sides_of_a_replacement_undoes_the_edit(group):
+    apply_edit(group, f"van\n\n{ROOM}", f"van\n\nWe talked.\n\n{SLIDES}")
+    view = group.preview(1, f"We met.\n\n{NOTES}")
+
+    result = group.confirm(view, dict.fromkeys(range(len(view.draft.items)), True))
+
+    assert (result.is_posted, group.changes(1)) == (True, None)
+    assert group.statuses() == ["open", "cancelled"]
+    assert SLIDES not in body(group)
+    assert "We talked." in body(group)
+
+
+def test_line_comes_back_in_its_place(group):
+    group.save(2, f"It was cold.\n{SLIDES}")
+    other = "Action: Anna Tamm to call the mayor by 2 June 2027"
+    group.confirm(group.edit(2, f"cold.  \n{SLIDES}", f"warm.  \n{other}"))
+
+    group.save(2, f"It was cold.\n{SLIDES.replace('2 June', '9 June')}")
+
+    assert re.findall("warm|slides by|mayor by", body(group, 2)) == [
+        *("warm", "slides by", "mayor by")
+    ]
+
+
+@pytest.mark.parametrize("is_edited", [False, True])
+def test_change_unticked_in_corrected_notes_is_marked_and_settled(group, is_edited):
+    if is_edited:
+        group.edit(1, GREEN, f"{GREEN}\n{FRENCH}")
+    view = group.preview(1, NOTES.replace("1 June", "9 June"))
+    index = [item.link for item in view.draft.items].index("A-1")
+
+    group.confirm(view, {index: False})
+
+    assert "9 June 2027 (recorded as A-1, without this change)" in body(group)
+    asked = group.changes(1).draft.items if is_edited else ()
+    assert "A-1" not in [item.link for item in asked]

@@ -104,6 +104,7 @@ def test_restored_correction_of_moved_minutes_has_its_attendance(group):
     group.save(1, JANUARY + "We met.")
     group.move(1, 2)
     group.withdraw(1)
+    group.withdraw(2)
 
     group.restore(1, 2)
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from bot.domain.common.errors import NotAllowedError
+from bot.domain.common.errors import InvalidTransitionError, NotAllowedError
 from bot.services.actions import commands as actions
 from bot.services.minutes import restorations
 from templates.minutes import messages
@@ -146,3 +146,14 @@ def test_approval_is_taken_back_and_offered_again(group):
     assert "Awaiting approval again: M-1" in messages.restored(group.record(2)).text
     group.confirm(group.restore(2, 2))
     assert group.record(1).approval.meeting == 2
+
+
+def test_moved_minutes_are_not_restored_beside_their_copy(group):
+    group.after(2)
+    group.move(1, 2)
+
+    with pytest.raises(InvalidTransitionError, match="moved to M-2"):
+        group.restore(1, 1)
+
+    group.withdraw(2)
+    assert group.restore(1, 1) is None

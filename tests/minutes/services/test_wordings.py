@@ -159,3 +159,15 @@ def test_dissent_is_replaced_and_removed(group):
     group.reword(DRIVER)
 
     assert "Dissent" not in body(group)
+
+
+def test_motion_with_a_label_is_marked_when_its_decision_is_reworded(database):
+    motion = "Motion: That the group spend 900 euros on printing."
+    group = after_first_minutes(
+        database, f"{motion} Moved by Anna, seconded by Piet. Carried."
+    )
+
+    group.reword(group.decisions()[0][1].replace("900", "950"))
+
+    assert group.misquotes(1) == [motion]
+    assert group.edit(1, "Piet.", "Piet Sousa.") is None

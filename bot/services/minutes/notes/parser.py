@@ -345,7 +345,7 @@ def _recent_minutes(
     earlier = [each for each in past if each.starts_local.date() < day]
     for meeting in reversed(earlier[:_COPIED_MEETINGS]):
         for version in minutes_rows.versions(work.session, meeting.id):
-            yield version.body
+            yield edits.without_marks(version.body)
 
 
 def _parse(text: str, day: date, index: OwnerIndex) -> ParsedNotes:

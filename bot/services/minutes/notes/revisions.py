@@ -109,15 +109,18 @@ def compare(
     read = partial(parser.read_minutes, work, names=names, meeting=record.meeting)
     *olds, new = map(read, [*earlier, body])
     linked = link_edited_decisions(olds[-1].items, new.items)
-    changed = [item for old in olds for item in _changed_items(old.items, linked)]
+    marked = edits.marked_records(body)  # those have been answered since older texts
+    older = (item for old in olds[:-1] for item in _changed_items(old.items, linked))
+    changed = [item for item in older if item.link not in marked]
+    changed += _changed_items(olds[-1].items, linked)
     changed += [_as_written(item) for item in linked if item.link in unmarked]
     items = [*{change_key(item): item for item in changed}.values()]
     items = [_with_edited_wording(item, record) for item in items]
     if lists.is_rewritten(body):  # it may state them in ways that are not recognised
         items = [item for item in items if item.is_editable]
-    marked = tuple(each for each in new.approvals if each not in olds[-1].approvals)
+    offers = tuple(each for each in new.approvals if each not in olds[-1].approvals)
     unstated = tuple(_decisions(olds[-1].items) - _decisions(linked))
-    draft = replace(draft, items=tuple(items), approvals=marked, unstated=unstated)
+    draft = replace(draft, items=tuple(items), approvals=offers, unstated=unstated)
     draft = outcomes.describe(draft, note_items.history_of(work, draft))
     is_different = any(map(_makes_difference, draft.items))
     return draft if is_different else replace(draft, items=())

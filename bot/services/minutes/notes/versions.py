@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from bot.domain.meetings import Meeting, MinutesStatus
 from bot.domain.minutes import MinutesSource, edits, lists
+from bot.domain.minutes.conflicts import undoes_edit
 from bot.domain.minutes.drafts import NotesDraft
 from bot.domain.minutes.imports import NotesImport
 from bot.domain.minutes.merging import Wordings
@@ -96,7 +97,7 @@ class NewVersion:
             notes = written_text(normalise_spaces(notes), draft.unread) + "\n"
         body = tidy_body(self._compose(record, notes))
         if draft.text or record.newest is None:
-            return body
+            return self._with_unsaved_marks(body)
         written = record.newest.body
         is_generated = edits.attendance_of(written) == edits.attendance_of(self._before)
         if draft.edit_of and not (draft.has_edited_attendance and is_generated):
@@ -133,20 +134,22 @@ class NewVersion:
             mark = edits.UNSAVED_MARK.format(item.link)
             if item.selected:
                 body = body.replace(mark, "")
-            elif not item.is_unchanged:
+            elif not (item.is_unchanged or undoes_edit(item)):
                 wording = html.escape(item.cells.text or item.current.text, quote=False)
                 body = with_mark(body, wording, mark)
         return body
 
     def _wordings(self) -> Wordings:
         items = [i for i in self._draft.items if i.is_editable and i.cells.text]
-        conflicts = (item for item in items if item.is_conflict)
+        doubted = (item for item in items if item.is_conflict)
         # An unticked item keeps the edit, unless that has only reworded a decision.
-        disputed = (i for i in conflicts if i.selected or (i.is_decision and i.current))
+        disputed = (i for i in doubted if i.selected or (i.is_decision and i.current))
+        dropped = (i for i in self._draft.items if i.selected and not i.is_editable)
         return Wordings(
             disputed=[item.cells.text for item in disputed],
             added=[item.cells.text for item in items if not item.numbers],
-            removed=[item.removed_wording for item in items if item.removed_wording],
+            removed=[item.edited_wording for item in items if item.edited_wording],
+            dropped=[item.edited_wording for item in dropped if undoes_edit(item)],
         )
 
     def _reason(self) -> str:
