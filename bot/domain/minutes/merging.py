@@ -5,6 +5,7 @@ import re
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
+from bot.domain.common import sentences
 from bot.domain.common.comparing.diff import changed_ranges
 from bot.domain.common.comparing.merging import merge_texts
 from bot.domain.common.folding import letters_only
@@ -35,11 +36,10 @@ def merge_edits(
 ) -> tuple[str, int]:
     """Return a text with the original's edits, and how many it has replaced instead."""
     refs = set(_ROW.findall(original))
+    wordings = Wordings(*([*filter(None, map(_letters, each))] for each in wordings))
     lines = _with_lines_back(original, edited, text, wordings)
     known = set(original.split("\n"))
-    kept = [
-        each for each in lines if each in known or not _has_any(each, wordings.dropped)
-    ]
+    kept = [each for each in lines if each in known or not _is_dropped(each, wordings)]
     edited = "\n".join(kept)
     text = _sealed(text, original, wordings)
     tagged = (_tagged(each, refs) for each in (original, edited, text))
@@ -86,9 +86,18 @@ def _sealed(text: str, original: str, wordings: Wordings) -> str:
     return "\n".join(lines)
 
 
+def _is_dropped(line: str, wordings: Wordings) -> bool:
+    """Whether a line states an item that is taken back, and nothing else."""
+    return _has_any(line, wordings.dropped) and len(sentences.split(line)) == 1
+
+
 def _has_any(markdown: str, wordings: Iterable[str]) -> bool:
-    letters = letters_only(html.unescape(markdown)).casefold()
-    return any(letters_only(each).casefold() in letters for each in wordings)
+    letters = _letters(html.unescape(markdown))
+    return any(each in letters for each in wordings)
+
+
+def _letters(text: str) -> str:
+    return letters_only(text).casefold()
 
 
 def _is_variant(line: str, replaced: Sequence[set[str]]) -> bool:

@@ -611,3 +611,13 @@ def test_change_unticked_in_corrected_notes_is_marked_and_settled(group, is_edit
     assert "9 June 2027 (recorded as A-1, without this change)" in body(group)
     asked = group.changes(1).draft.items if is_edited else ()
     assert "A-1" not in [item.link for item in asked]
+
+
+def test_taking_back_an_added_item_keeps_the_rest_of_its_line(group):
+    apply_edit(group, ROOM, f"{ROOM}\n\n{SLIDES}. The projector is broken.")
+    view = group.preview(1, f"We met.\n\n{NOTES}")
+
+    group.confirm(view, dict.fromkeys(range(len(view.draft.items)), True))
+
+    assert group.statuses() == ["open", "cancelled"]
+    assert "The projector is broken." in body(group)
