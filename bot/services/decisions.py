@@ -238,17 +238,22 @@ def save_wording(
     if recorded.decision.version != version:
         return EditResult(stored=recorded, unsaved=replace(recorded, decision=after))
     if after.text != recorded.decision.text:
-        change = Statement(
-            kind=StatementKind.CHANGED,
-            at=work.now,
-            person_id=work.actor_id,
-            decision=number,
-            fields=("text",),
-            text=after.text,
-            read_text=recorded.decision.text,
-        )
+        change = rewording(work, recorded.decision, after.text)
         statement_rows.save(work.session, work.sig.id, [change])
     return EditResult(stored=store(work, after, "reworded"))
+
+
+def rewording(work: UnitOfWork, decision: Decision, text: str) -> Statement:
+    """Return the statement that the caller has reworded a decision."""
+    return Statement(
+        kind=StatementKind.CHANGED,
+        at=work.now,
+        person_id=work.actor_id,
+        decision=decision.number,
+        fields=("text",),
+        text=text,
+        read_text=decision.text,
+    )
 
 
 @command(Permission.RULE)

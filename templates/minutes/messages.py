@@ -84,7 +84,7 @@ _STATES = {
 }
 # Slack refuses a message whose blocks have more than about 13,000 characters.
 _MAX_PIECES = 3
-_MAX_VERSIONS = 10
+_MAX_VERSIONS = 20
 _MAX_EXCERPT = 300
 _PIECE_LENGTH = 2800
 

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from bot.domain.common.comparing.merging import merge_texts
 from bot.domain.minutes import lists
-from bot.domain.minutes.ancestry import Restored, ancestry_of, parent_of
+from bot.domain.minutes.ancestry import Restored, ancestry_of
 from bot.domain.minutes.imports import ImportedItem, NotesImport
 from bot.domain.minutes.merging import Wordings, merge_edits
 from bot.domain.minutes.models import (
@@ -136,14 +136,14 @@ def last_applied(versions: Sequence[MinutesVersion]) -> list[str]:
     later rewordings of decisions, as the records have those already.
     """
     applied = [lists.NOTES]
-    ancestors = [v for v in _ancestry(versions) if not Restored.match(v.reason)]
-    for version in versions:
+    ancestors = _ancestry(versions)
+    for parent, version in zip([None, *ancestors], ancestors, strict=False):
         notes = version.notes_import or NotesImport()
         is_saved = notes.has_statements or notes.has_approvals
-        if version.reason == REWORDED and (parent := parent_of(version, versions)):
-            applied = [merge_texts(parent.body, version.body, t).ours for t in applied]
-        elif version not in ancestors:
+        if Restored.match(version.reason):  # the records are its original's
             continue
+        if version.reason == REWORDED and parent:
+            applied = [merge_texts(parent.body, version.body, t).ours for t in applied]
         elif notes.has_unanswered_edits:
             applied.append(notes.composed or version.body)
         elif is_saved or is_from_notes(version) or version.reason == AFTER_EDIT:

@@ -6,12 +6,12 @@ from dataclasses import replace
 from bot.domain.actions.statements import Subject, contents
 from bot.domain.common.errors import InvalidTransitionError, NotFoundError
 from bot.domain.common.permissions import Permission
-from bot.domain.meetings import Attendance
+from bot.domain.common.text import normalise_line
+from bot.domain.meetings import Attendance, Meeting
 from bot.domain.minutes import (
     MinutesSource,
     MinutesVersion,
     edits,
-    latest_version,
     lists,
 )
 from bot.domain.minutes import rules as minutes_rules
@@ -28,14 +28,17 @@ from bot.domain.minutes.imports import (
     attendance_without,
     merge_attendance,
 )
+from bot.services import decisions
 from bot.services.group.unit_of_work import UserUnitOfWork, command
 from bot.services.minutes import approvals, statements
 from bot.services.minutes.commands import add_version, after_change, lock_meeting
-from bot.services.minutes.live import get_meeting
+from bot.services.minutes.live import get_meeting, load_record
 from bot.services.minutes.notes.revisions import Compose
 from bot.services.minutes.notes.versions import record_to_print
+from storage.actions import statements as statement_rows
 from storage.common.database import lock_globally
 from storage.meetings import attendance as attendance_rows
+from storage.meetings import decisions as decision_rows
 from storage.minutes import records as minutes_rows
 
 
@@ -52,7 +55,7 @@ def restore(
     minutes_rules.require_open(meeting)
     before = record_to_print(work, number, is_added=False)
     old = _with_its_answer(before.versions, revision)
-    _require_not_moved(work, number, old)
+    _require_not_moved(work, before, old)
     notes_import = _restore_records(work, before, old)
     body = old.body
     takes_in = old.takes_in
@@ -86,20 +89,32 @@ def _with_its_answer(
     return following if is_answer and is_together else version
 
 
-def _require_not_moved(work: UserUnitOfWork, number: int, old: MinutesVersion) -> None:
-    """Refuse a version that is in force as another meeting's minutes."""
-    moved = MovedTo.match(old.withdrawn_reason or "")
-    if moved is None:
-        return
-    target = get_meeting(work, moved.number)
-    versions = minutes_rows.versions(work.session, target.id)
-    reasons = (each.reason for each in ancestry_of(latest_version(versions), versions))
-    if str(MovedFrom(number=number)) in reasons:
-        raise InvalidTransitionError(
-            f"This version has been moved to {target.ref}. To bring it back, open "
-            f"/meeting minutes {target.ref} and select Move to another meeting.",
-            next_step=f"/meeting minutes {target.ref}",
-        )
+def _require_not_moved(
+    work: UserUnitOfWork, record: MinutesSource, old: MinutesVersion
+) -> None:
+    """Refuse a version whose notes are in force as another meeting's minutes."""
+    notes = _notes_of(old, record.versions)
+    arrival = str(MovedFrom(number=record.meeting.number))
+    for version in record.versions:
+        moved = MovedTo.match(version.withdrawn_reason or "")
+        if moved is None or _notes_of(version, record.versions) != notes:
+            continue
+        target = load_record(work, get_meeting(work, moved.number))
+        if any(
+            v.reason == arrival for v in ancestry_of(target.newest, target.versions)
+        ):
+            ref = target.meeting.ref
+            raise InvalidTransitionError(
+                f"These notes have been moved to {ref}. To bring them back, open "
+                f"/meeting minutes {ref} and select Move to another meeting.",
+                next_step=f"/meeting minutes {ref}",
+            )
+
+
+def _notes_of(version: MinutesVersion, versions: Sequence[MinutesVersion]) -> int:
+    """Return the revision of the notes that a version has, or 0."""
+    imports = _imports(version, versions)
+    return max((at for at, each in imports.items() if each.has_text), default=0)
 
 
 def _with_current_lists(
@@ -126,6 +141,7 @@ def _restore_records(
     if attendance != meeting.attendance:
         attendance_rows.save(work.session, work.sig.id, meeting.id, attendance)
     replaced = _restore_statements(work, record, old)
+    _restore_wordings(work, meeting, old)
     has_other_notes = any(each.has_text for each in (*undone, *redone))
     return replace(
         _latest_notes([*target.values()]) if has_other_notes else NotesImport(),
@@ -174,6 +190,24 @@ def _approved(imports: dict[int, NotesImport]) -> set[str]:
         approved |= set(each.approved)
         approved -= {approval.ref for approval in each.unapproved}
     return approved
+
+
+def _restore_wordings(
+    work: UserUnitOfWork, meeting: Meeting, old: MinutesVersion
+) -> None:
+    """Give reworded decisions the former wording that a version lists, if any."""
+    entries = lists.read_entries(old.body)
+    for recorded in decision_rows.of_meeting(work.session, meeting.id):
+        decision = recorded.decision
+        entry = entries.get(decision.ref)
+        if entry is None or entry.text == normalise_line(decision.text):
+            continue
+        said = statement_rows.all_statements(
+            work.session, work.sig.id, decision_id=decision.id
+        )
+        former = {normalise_line(t): t for s in said for t in (s.text, s.read_text)}
+        if text := former.get(entry.text):
+            statements.apply(work, [decisions.rewording(work, decision, text)])
 
 
 def _restore_statements(

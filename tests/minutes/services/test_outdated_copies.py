@@ -379,3 +379,14 @@ def test_copied_apologies_are_only_kept_as_text_if_not_recorded(group, name):
     group.save(2, copy)
 
     assert group.record(2).newest.body.count(f"Apologies: {name}.") == 1
+
+
+@pytest.mark.parametrize("text", ["We rent a bus", "We rent a tram"])
+def test_copy_prints_an_entry_of_the_old_list_only_if_overwritten(group, text):
+    group.group.decide("We rent a bus")
+    group.edit(1, "Buy a van", "Buy a van\n\nThe end.")
+    printed = printing.printable(group.record(1).newest.body)
+
+    group.save(2, printed.replace("We rent a bus", text))
+
+    assert (text in group.record(2).newest.body) == (text == "We rent a tram")

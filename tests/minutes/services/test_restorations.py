@@ -8,7 +8,7 @@ from bot.services.minutes import restorations
 from templates.minutes import messages
 
 from support.meetings.listed_minutes import FRENCH, GREEN, NOTES, ROOM, SLIDES, body
-from support.meetings.monthly_minutes import after_first_minutes, shown
+from support.meetings.monthly_minutes import after_first_minutes
 
 CHANGES = {
     "added line": lambda group: group.confirm(group.edit(1, ROOM, f"{ROOM}\n{SLIDES}")),
@@ -21,6 +21,11 @@ CHANGES = {
         group.edit_item(group.lists(1), 2, text="Rent a hall", status="cancelled")
     ),
     "withdrawn decision": lambda group: group.withdraw_decision(1, 1),
+    "reworded and withdrawn": lambda group: (
+        group.save(1, NOTES.replace("green", "very green")),
+        group.reword("The logo is red"),
+        group.withdraw_decision(1, 1),
+    ),
     "other notes": lambda group: group.save(1, f"Present: Piet Sousa\n\n{FRENCH}"),
     "kept decision": lambda group: group.save(1, f"{FRENCH}\n{ROOM}", {2: False}),
     "moved notes": lambda group: (group.save(2, FRENCH), group.move(2, 1)),
@@ -105,10 +110,33 @@ def test_owners_own_change_outlasts_a_restoration(group):
     assert group.statuses() == ["done"]
 
 
-def test_later_rewording_of_a_decision_is_asked_about(group):
+def test_rewording_is_taken_back_and_restored(group):
     group.reword("The logo is red")
 
-    assert "Changes the wording" in shown(group.restore(1, 1))
+    for revision, text in enumerate(["The logo is green", "The logo is red"], start=1):
+        assert group.restore(1, revision) is None
+        assert group.decisions()[0] == (1, text)
+        assert body(group).count(text) == 2
+
+
+def test_wording_of_a_decision_from_slack_is_restored_too(group):
+    group.group.decide("We rent a bus")
+    group.edit(1, ROOM, f"{ROOM}\n\nThe end.")
+    group.reword("We rent a tram", number=3)
+
+    assert group.restore(1, 2) is None
+    assert group.decisions()[2] == (1, "We rent a bus")
+
+
+def test_restored_wording_outlasts_the_withdrawal_of_a_copy(group):
+    group.reword("The logo is red")
+    group.withdraw(1)
+    group.restore(1, 1)
+    group.withdraw(1)
+
+    group.save(1, NOTES)
+
+    assert group.decisions()[0] == (1, "The logo is green")
 
 
 def test_notes_that_were_set_aside_apply_when_sent_again(group):
@@ -148,7 +176,11 @@ def test_approval_is_taken_back_and_offered_again(group):
     assert group.record(1).approval.meeting == 2
 
 
-def test_moved_minutes_are_not_restored_beside_their_copy(group):
+@pytest.mark.parametrize("is_restored", [False, True])
+def test_moved_minutes_are_not_restored_beside_their_copy(group, is_restored):
+    if is_restored:
+        group.withdraw(1)
+        group.restore(1, 1)
     group.after(2)
     group.move(1, 2)
 

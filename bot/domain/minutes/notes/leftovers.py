@@ -1,4 +1,4 @@
-"""Find last month's table or attendance, left in beside this month's."""
+"""Find what is left over from last month's minutes in a copy of them."""
 
 import html
 import re
@@ -9,6 +9,7 @@ from bot.domain.common.folding import letters_only
 
 _TABLE = re.compile(r"(?m)(?:^(?:\||[^\t\n]*\t).*\n?){2,}")
 _ATTENDANCE = re.compile(r"(?m)^\W{0,9}Present\W{0,9}\n((?:[^#\n].*\n|\n)+)")
+_ENTRY = re.compile(r"(?m)^- \**D-\d.*\n?")
 _Row = tuple[str, ...]
 
 
@@ -50,6 +51,17 @@ def without_old_attendance(text: str, earlier: Iterable[str]) -> str:
     if section and letters_only(section[1]) in lists:
         return f"{text[: section.start(1)]}\n{text[section.end() :]}"
     return text
+
+
+def without_old_decisions(text: str, earlier: Iterable[str]) -> str:
+    """Return a copy of printed minutes without the untouched entries of their list."""
+    entries = (entry for body in earlier for entry in _ENTRY.findall(body))
+    known = {_wording(html.unescape(entry)) for entry in entries}
+    return _ENTRY.sub(lambda m: "" if _wording(m[0]) in known else m[0], text)
+
+
+def _wording(entry: str) -> str:
+    return letters_only(entry).removesuffix("adopted")
 
 
 def _tables(text: str) -> list[_Table]:

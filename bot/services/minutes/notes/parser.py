@@ -36,12 +36,9 @@ from bot.domain.minutes.notes import (
     Attendee,
     ParsedNotes,
     TextKind,
+    leftovers,
     match_existing,
     parse_notes,
-)
-from bot.domain.minutes.notes.leftovers import (
-    without_old_attendance,
-    without_old_tables,
 )
 from bot.domain.minutes.notes.parts import split_meetings
 from bot.domain.minutes.notes.template.places import introduction, is_printed
@@ -220,11 +217,11 @@ def _read_meeting(
     if parsed.kind is TextKind.NOTES and len(text) > MAX_NOTES:
         raise InvalidInputError({"text": _TOO_LONG})
     meeting, day = _meeting_and_day(parsed, past, held, work.today)
-    if shorter := _with_own_attendance(work, text, past, day, index):
-        text = shorter
+    if is_printed(text):
+        text = _without_old_lists(text, [*_recent_minutes(work, past, day)], day, index)
         parsed = _parse(text, day, index)
     recent = _recent_minutes(work, past, day)
-    current = without_old_tables(text, recent) if parsed.actions else text
+    current = leftovers.without_old_tables(text, recent) if parsed.actions else text
     if (day != guess and parsed.actions) or current != text:
         parsed = _parse(current, day, index)  # "by Friday" counts from the meeting
     is_notes = parsed.kind is TextKind.NOTES
@@ -328,14 +325,13 @@ def find_meeting(past: Sequence[Meeting], held: int | date | None) -> Meeting | 
     return next((m for m in past if held in {m.number, m.starts_local.date()}), None)
 
 
-def _with_own_attendance(
-    work: UnitOfWork, text: str, past: Sequence[Meeting], day: date, index: OwnerIndex
-) -> str | None:
-    """Return a copy without its old attendance list, if it has one of its own too."""
-    if not is_printed(text):
-        return None
-    shorter = without_old_attendance(text, _recent_minutes(work, past, day))
-    return shorter if shorter != text and _parse(shorter, day, index).present else None
+def _without_old_lists(
+    text: str, recent: Sequence[str], day: date, index: OwnerIndex
+) -> str:
+    """Remove a copy's old decisions, and its old attendance if it has a new one too."""
+    text = leftovers.without_old_decisions(text, recent)
+    shorter = leftovers.without_old_attendance(text, recent)
+    return shorter if shorter != text and _parse(shorter, day, index).present else text
 
 
 def _recent_minutes(
