@@ -40,13 +40,14 @@ def merge_edits(
     lines = _with_lines_back(original, edited, text, wordings)
     known = set(original.split("\n"))
     kept = [each for each in lines if each in known or not _is_dropped(each, wordings)]
-    edited = "\n".join(kept)
+    lost = _edits_of_deleted_lines(original, kept, text)
+    edited = "\n".join(lost.get(line, line) for line in kept)
     text = _sealed(text, original, wordings)
     tagged = (_tagged(each, refs) for each in (original, edited, text))
     merged = merge_texts(*_with_reworded_lines(*tagged))
     edited, body = map(_untagged, merged)
     conflicts = changed_ranges(edited.split("\n"), body.split("\n"))
-    return body, len([*conflicts]) + len(lines) - len(kept)
+    return body, len([*conflicts]) + len(lines) - len(kept) + len(lost)
 
 
 def _with_lines_back(
@@ -69,19 +70,38 @@ def _with_lines_back(
     return after
 
 
+def _edits_of_deleted_lines(
+    original: str, edited: Sequence[str], text: str
+) -> dict[str, str]:
+    """Return the edited lines that the notes no longer have, with their originals.
+
+    Merged by words, what was added to such a line would join its neighbour.
+    """
+    before, after, new = (
+        [line for line in lines if line.strip()]
+        for lines in (original.split("\n"), edited, text.split("\n"))
+    )
+    changed = [line for line in before if line not in new]
+    remaining = {_original_of(line, changed) for line in new if line not in before}
+    deleted = set(changed) - remaining
+    replaced = [line for line in before if line not in after]
+    origins = {e: _original_of(e, replaced) for e in after if e not in before}
+    return {e: old for e, old in origins.items() if old in deleted}
+
+
 def _sealed(text: str, original: str, wordings: Wordings) -> str:
     """Tag the words of the lines that take no edits, so that any edit conflicts.
 
     Among them are the lines that are another sentence now.
     """
     known = set(original.split("\n"))
-    replaced = [set(line.split()) for line in known - set(text.split("\n"))]
+    replaced = sorted(known - set(text.split("\n")))
     lines = []
     for line in text.split("\n"):
         is_sealed = _has_any(line, wordings.disputed)
         if line not in known:
             is_added = _has_any(line, wordings.added)
-            is_sealed = is_sealed or is_added or not _is_variant(line, replaced)
+            is_sealed = is_sealed or is_added or not _original_of(line, replaced)
         lines.append(_WORD_END.sub("\0\0", line) if is_sealed else line)
     return "\n".join(lines)
 
@@ -100,10 +120,16 @@ def _letters(text: str) -> str:
     return letters_only(text).casefold()
 
 
-def _is_variant(line: str, replaced: Sequence[set[str]]) -> bool:
-    """Whether a line has most of the words of one that has gone."""
+def _original_of(line: str, replaced: Sequence[str]) -> str:
+    """Return the replaced line that this has most words of, if it has enough."""
     words = set(line.split())
-    return any(len(old & words) >= _MIN_KEPT * len(old) for old in replaced if old)
+    shares = {
+        old: len(words.intersection(old.split())) / len(set(old.split()))
+        for old in replaced
+        if old.strip()
+    }
+    best = max(shares, key=shares.__getitem__, default="")
+    return best if shares.get(best, 0) >= _MIN_KEPT else ""
 
 
 def _with_reworded_lines(original: str, edited: str, composed: str) -> list[str]:

@@ -237,7 +237,8 @@ def _move_attendance(
     target = earlier.meeting
     replaced = (each for each in imports_in_force(earlier.versions) if each.has_text)
     kept = replace(target, attendance=attendance_without(target.attendance, replaced))
-    read = parser.attendance_in(work, edits.notes_text(versions[-1].body), names, kept)
+    original, _ = edits.edited_text(versions) or (versions[-1].body, "")
+    read = parser.attendance_in(work, edits.notes_text(original), names, kept)
     if record.is_template and record.attendance_read:  # its table is not in the text
         read = record.attendance_read
     attendance = read

@@ -621,3 +621,30 @@ def test_taking_back_an_added_item_keeps_the_rest_of_its_line(group):
 
     assert group.statuses() == ["open", "cancelled"]
     assert "The projector is broken." in body(group)
+
+
+@pytest.mark.parametrize("is_mark", [False, True])
+def test_edit_of_a_deleted_line_does_not_pass_to_the_changed_one_above(group, is_mark):
+    school = "Decision: We will hold the summer school in Riga."
+    website = "Decision: The website stays in English."
+    group.save(2, f"{school}\n{website}\n{SLIDES}")
+    if is_mark:
+        group.withdraw_decision(2, 4)
+    else:
+        group.confirm(group.edit(2, "English.", "English. And in Dutch."))
+    school = school.replace("Riga", "Vilnius")
+    view = group.preview(2, f"{school}\n{SLIDES}")
+
+    result = group.confirm(view, dict.fromkeys(range(len(view.draft.items)), True))
+
+    assert body(group, 2).endswith(f"{school}  \n{SLIDES}")
+    assert (result.is_posted, group.changes(2)) == (True, None)
+
+
+def test_edited_attendance_outlasts_a_move_and_corrected_notes(group):
+    apply_edit(group, "Anna Tamm\n", "Piet Sousa\n")
+    group.after(2)
+    group.move(1, 2)
+
+    assert group.confirm(group.preview(2, f"We met.\n\n{NOTES}")).is_posted
+    assert group.record(2).present.clusters == ("Lisbon Health Cluster",)
