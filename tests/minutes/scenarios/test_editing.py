@@ -126,3 +126,16 @@ def test_uploaded_file_does_not_change_the_lists(group):
     assert "(not adopted)" in text_of(group.wait_for(group.chair, "stay as recorded"))
     assert lists.lines_of(group.minutes()[-1].body) == lists.lines_of(original)
     assert "Dues" in group.minutes()[-1].body
+
+
+def test_edited_attendance_is_saved_and_restored(group):
+    first = group.meeting().attendance.present
+    edit_notes(group, lambda text: text.replace("Present:", "Present: Piet Sousa,"))
+    group.save(group.wait_for(group.chair, "Added to the attendance"), "Save changes")
+    assert group.meeting().attendance.present != first
+
+    versions = press(group, "Versions", "Versions of the minutes")
+    group.chair.press(versions, "Restore", value="1:1")
+
+    assert "Circulate" in text_of(group.wait_for(group.chair, "Restored as version 4"))
+    assert group.meeting().attendance.present == first
