@@ -127,7 +127,7 @@ def printable(body: str) -> str:
         notes = re.sub(r"(?m)^#(?=##)", "", notes)
     else:
         notes = f"## Notes\n\n{notes}"
-    if "**Action:**" in notes:
+    if "**Action:**" in notes and "## Item " in notes:
         notes = _ACTION_TABLE.sub(rf"\g<0>\n\n*{places.FURTHER_ACTIONS}*", notes)
     notes = _EMPTY_ITEM.sub(rf"\g<0>\n\n*{places.NOTHING_RECORDED}*", notes)
     return document.without_adopted(_EMPTY_SECTION.sub("", head)) + notes + tail

@@ -648,3 +648,20 @@ def test_edited_attendance_outlasts_a_move_and_corrected_notes(group):
 
     assert group.confirm(group.preview(2, f"We met.\n\n{NOTES}")).is_posted
     assert group.record(2).present.clusters == ("Lisbon Health Cluster",)
+
+
+@pytest.mark.parametrize("way", ["notes", "section", "resent"])
+def test_last_apology_can_be_removed(group, way):
+    apology = "Apologies: Piet Sousa\n"
+    group.save(1, apology + NOTES)
+    assert group.record(1).present.apologies
+
+    if way == "resent":
+        group.save(1, NOTES)
+    elif way == "notes":
+        group.confirm(group.edit(1, "Apologies: Piet Sousa", "Apologies: none"))
+    else:
+        group.confirm(group.edit(1, "Apologies: Lisbon Health Cluster.", ""))
+
+    assert not group.record(1).present.apologies
+    assert "Apologies: Lisbon" not in body(group)

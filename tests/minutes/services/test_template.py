@@ -484,11 +484,12 @@ def test_wrong_weekday_does_not_move_a_date(group):
     assert group.preview(2, text).draft.items[0].due == date(2027, 5, 12)
 
 
-def test_printed_note_on_further_actions_follows_the_last_row(group):
-    group.save(
-        2, "[Write Yes or No.]\n\nAction: Piet to call by 3 May\n\n" + table(*ROWS)
-    )
+@pytest.mark.parametrize("heading", ["Item 1: Licence", "Actions"])
+def test_note_on_further_actions_follows_the_table_if_there_are_items(group, heading):
+    notes = f"[Write Yes or No.]\n\n## {heading}\n\nAction: Piet to call by 3 May\n\n"
+    group.save(2, notes + table(*ROWS))
 
     printed = printing.printable(group.record(2).newest.body)
 
-    assert printed.index("| Send the logos") < printed.index("Further actions")
+    assert printed.count("Further actions") == (heading != "Actions")
+    assert "Further actions" not in printed.partition("| Send the logos")[0]

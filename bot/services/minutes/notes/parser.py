@@ -30,6 +30,7 @@ from bot.domain.minutes.drafts import (
 )
 from bot.domain.minutes.imports import (
     NotesImport,
+    attendance_without,
     merge_attendance,
 )
 from bot.domain.minutes.notes import (
@@ -230,10 +231,11 @@ def _read_meeting(
         replies = _replies(work, meeting, versions, text)
     if is_notes and replies:
         parsed = _merge_replies(parsed, _parse(replies, day, index))
-    attendance, strangers, without_cluster = _attendance(work, parsed, index, meeting)
+    earlier = corrections.imports_in_force(versions)
+    base = _without_apologies(meeting, earlier) if is_notes and text else meeting
+    attendance, strangers, without_cluster = _attendance(work, parsed, index, base)
     if meeting and REDACTED in text:  # an erased attendee's cluster was still there
         attendance = _with_stored(attendance, meeting.attendance)
-    earlier = corrections.imports_in_force(versions)
     draft = NotesDraft(
         token=new_token(),
         kind=parsed.kind,
@@ -440,6 +442,17 @@ def _attendance(
     )
     strangers = tuple(dict.fromkeys(unknown))[:_MAX_UNRECOGNISED]
     return attendance, strangers, tuple(without_cluster)
+
+
+def _without_apologies(
+    meeting: Meeting | None, earlier: Sequence[NotesImport]
+) -> Meeting | None:
+    """Return a meeting without the apologies that its earlier notes have added."""
+    if meeting is None:
+        return None
+    notes = (each for each in earlier if each.has_text)
+    apologies = attendance_without(meeting.attendance, notes).apologies
+    return replace(meeting, attendance=replace(meeting.attendance, apologies=apologies))
 
 
 def _with_stored(attendance: Attendance, stored: Attendance) -> Attendance:

@@ -131,13 +131,12 @@ def _with_attendance(
 ) -> NotesDraft:
     """Return a draft with the edits to the attendance, in the notes or its section."""
     stored = attendance = record.meeting.attendance
+    # Otherwise, a text that has lost its last apology would get the stored ones.
+    meeting = replace(record.meeting, attendance=replace(stored, apologies=()))
     for part in (edits.written_text, edits.attendance_of):
         texts = part(before), part(after)
         if before != lists.NOTES and texts[0] != texts[1]:
-            old, new = (
-                parser.attendance_in(work, text, names, record.meeting)
-                for text in texts
-            )
+            old, new = (parser.attendance_in(work, t, names, meeting) for t in texts)
             attendance = merge_attendance(attendance, old=old, new=new)
     draft = _blank(work, record)
     if attendance == stored:
