@@ -421,7 +421,7 @@ def changed(entry: MemberEntry) -> Post:
     text += f" ({mrkdwn(entry.cluster.name)})." if entry.cluster else "."
     membership = entry.member.membership
     if not can_represent_cluster(membership.role):
-        text += " In this role they don't represent a cluster, in votes or at meetings."
+        text += " In this role they don't represent a cluster."
     may_vote = membership.role in Permission.VOTE.roles and membership.is_confirmed
     if entry.cluster is not None and may_vote and not entry.is_voting:
         text += " They can cast or change its vote, as its representative can."

@@ -48,7 +48,7 @@ RESTORE = "minutes_restore"
 FILES = "minutes_files"
 CANVAS = "minutes_canvas"
 RESOLVED = paragraph("Marked as resolved.")
-NOTHING_TO_RESTORE = paragraph("The minutes are already the same as that version.")
+NOTHING_TO_RESTORE = paragraph("The minutes already match that version.")
 NO_CANVAS = paragraph(
     "I can't create canvases in this workspace, so I'll send you files instead."
 )

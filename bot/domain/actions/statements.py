@@ -174,7 +174,7 @@ def in_force(statements: Iterable[Statement]) -> list[Statement]:
 
 
 def contents(statements: Iterable[Statement]) -> set[Statement]:
-    """Return what statements say, whoever saved them in whichever version."""
+    """Return the statements without their id, author and version, for comparison."""
     blank: dict[str, Any] = {
         "id": 0,
         "person_id": None,

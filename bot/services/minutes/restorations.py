@@ -48,7 +48,7 @@ def restore(
 ) -> MinutesVersion:
     """Restore a version's text, attendance, decisions and actions. Idempotent.
 
-    Whatever was added in Slack since then stays. ``compose`` updates the lists.
+    Records that were added with a button stay. ``compose`` updates the lists.
     """
     lock_globally(work.session)
     meeting = lock_meeting(work, number)

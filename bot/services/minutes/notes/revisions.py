@@ -55,7 +55,8 @@ def changes(
         stated = dict.fromkeys(restored.approved, True)
         offers = approvals.propose(work, draft.held_on, stated, restored.approved)
         draft = replace(draft, approvals=tuple(a for a in offers if not a.is_reversal))
-    return draft if draft.items or draft.approvals or draft.has_proposals else None
+    has_changes = draft.items or draft.approvals or draft.has_edited_attendance
+    return draft if has_changes else None
 
 
 @query(Permission.WRITE_MINUTES)
