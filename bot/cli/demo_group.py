@@ -20,14 +20,16 @@ from bot.domain.common.errors import NotFoundError
 from bot.domain.common.form_input import FormValues
 from bot.domain.common.places.zones import resolve
 from bot.domain.meetings import Meeting, Rsvp
-from bot.domain.meetings.holidays import next_working_day
+from bot.domain.meetings.holidays import is_working_day, next_working_day
 from bot.domain.polls import Poll, PollAnswer
 from bot.domain.scheduling.views import ScheduledMeetings
 from bot.domain.whitepaper.editions import ExportFormat
 from bot.services import exchange
 from bot.services.group import callers, setup
 from bot.services.group.members import Caller, Origin, onboarding
+from bot.services.group.unit_of_work import UserUnitOfWork, query
 from bot.services.meetings import rsvps
+from bot.services.meetings.lookup import holiday_places
 from bot.services.polls import commands as poll_commands
 from bot.services.scheduling import creation
 from bot.services.whitepaper import editions as edition_service
@@ -288,11 +290,9 @@ def _find_chair(db: Database, team_id: str) -> Caller:
 
 def _schedule_calls(db: Database, clock: Clock, chair: Caller) -> ScheduledMeetings:
     """Schedule a fortnightly call, the first soon enough to be announced."""
-    # Its reminder must still lie ahead, even if the demo starts at a weekend.
-    reminder_day = next_working_day(clock().date(), ())
     values: FormValues = {
         "title": "Drafting call",
-        "day": next_working_day(reminder_day, ()).isoformat(),
+        "day": _first_call_day(db, clock, chair).isoformat(),
         "time": "10:00",
         "zone": ZONE,
         "duration": "45",
@@ -304,6 +304,18 @@ def _schedule_calls(db: Database, clock: Clock, chair: Caller) -> ScheduledMeeti
         "on_holiday": "skip",
     }
     return creation.schedule(db, clock, chair, nonce="drafting call", values=values)
+
+
+@query(None)
+def _first_call_day(work: UserUnitOfWork) -> date:
+    """Return a working day whose reminder is still to come, on the weekday before."""
+    places = holiday_places(work)
+    reminder_day = work.now.date()
+    while True:
+        reminder_day = next_working_day(reminder_day, places)
+        day = next_working_day(reminder_day, ())
+        if is_working_day(day, places):
+            return day
 
 
 def _open_poll(db: Database, clock: Clock, chair: Caller) -> Poll:

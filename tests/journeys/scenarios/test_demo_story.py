@@ -58,6 +58,25 @@ def test_walkthrough_continues_in_kept_folder(output, folder):
     assert (folder / "white-paper-0.2.html").exists()
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "today",
+    [
+        pytest.param("2026-12-31", id="holiday tomorrow"),
+        pytest.param("2026-12-30", id="holiday the day after"),
+        pytest.param("2027-03-23", id="Easter"),
+    ],
+)
+def test_walkthrough_has_its_reminder_around_holidays(new_demo_folder, capsys, today):
+    now = datetime.fromisoformat(f"{today}T10:00Z")
+    with demo.running(new_demo_folder(), clock=SimulatedClock(lambda: now)) as stage:
+        story.play(stage)
+
+    printed = capsys.readouterr().out
+    assert "Reminder:" in printed
+    assert "posted late" not in printed
+
+
 def test_demo_outwaits_a_slow_writer(new_demo_folder, monkeypatch):
     monkeypatch.setattr("storage.common.database._LOCK_SECONDS", 0.001)
     clock = SimulatedClock(lambda: NOW)
