@@ -34,8 +34,8 @@ class MoveState(ModalState):
 
 
 def move_buttons(sig_id: int, record: MinutesSource) -> list[ButtonElement]:
-    """Return the button for moving minutes, if they were made from notes."""
-    if not edits.from_notes(record.versions):
+    """Return the button for moving minutes, if they come only from sent notes."""
+    if record.notes or not edits.from_notes(record.versions):
         return []
     value = MeetingButton(sig_id=sig_id, number=record.meeting.number)
     return [button("Move to another meeting", MOVE, value)]

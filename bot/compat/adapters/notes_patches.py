@@ -3,10 +3,12 @@
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import asdict, replace
+from typing import NamedTuple
 
 from bot.domain.actions import ActionItem, ActionStatus
 from bot.domain.meetings import Decision, Meeting
 from bot.domain.minutes.drafts import NotesItem
+from bot.domain.minutes.edits import with_edits
 from bot.domain.minutes.imports import (
     ActionState,
     ChangedAction,
@@ -14,6 +16,20 @@ from bot.domain.minutes.imports import (
     NotesImport,
     NotesItemKind,
 )
+from bot.domain.minutes.models import MinutesVersion
+
+
+class MergedText(NamedTuple):
+    """New minutes with earlier edits, and how many of those could not be kept."""
+
+    body: str
+    replaced_edits: int = 0
+
+
+def keep_edits(composed: str, versions: Sequence[MinutesVersion]) -> MergedText:
+    """Carry edits over to newly composed minutes, except where those changed too."""
+    merged = with_edits(composed, versions)
+    return MergedText(merged.body, len(merged.lost))
 
 
 def changed_actions(

@@ -1,15 +1,16 @@
 """Point out the rows of a preview that may come from an outdated copy."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from bot.domain.actions import ActionStatus
 from bot.domain.actions.statements import Statement, first_version, in_force
 from bot.domain.meetings import DecisionStatus
 from bot.domain.minutes.approvals import Approval
-from bot.domain.minutes.drafts import NotesItem
+from bot.domain.minutes.drafts import NotesDraft, NotesItem
 from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import ItemValues
+from bot.domain.minutes.merging import Items
 
 _OUTDATED = (
     "The later minutes of M-{} say something else, which would then apply, so I've "
@@ -62,8 +63,6 @@ def unless_edited(
     """
     before = [each for each in original if _states(each, item)]
     after = [each for each in edited if _states(each, item)]
-    if bool(before) != bool(after):
-        item = replace(item, edited_wording=(before or after)[0].cells.text)
     if not item.is_editable:
         is_undoing = bool(after) and not before
     elif not item.numbers:
@@ -78,6 +77,40 @@ def unless_edited(
 def undoes_edit(item: NotesItem) -> bool:
     """Whether ``unless_edited`` has unticked an item."""
     return item.warning == _EDITED
+
+
+def only_in(
+    items: Sequence[NotesItem], others: Sequence[NotesItem]
+) -> Iterator[NotesItem]:
+    """Yield the items of one text, saved or not, that another text doesn't have."""
+    for item in items:
+        is_shared = _is_among(item, others) or any(_states(e, item) for e in others)
+        if item.is_editable and (item.numbers or item.selected) and not is_shared:
+            yield item
+
+
+def items_to_merge(draft: NotesDraft) -> Items:
+    """Return what a preview's ticks mean for the lines of edited minutes."""
+    wordings: dict[str, str] = {}
+    for item in (*draft.items, *draft.added_by_edit, *draft.removed_by_edit):
+        for values in filter(None, (item.cells, item.current)):
+            wordings.setdefault(values.text, _identity(item))
+    doubted = (item for item in draft.items if item.is_editable and item.is_conflict)
+    # An unticked item keeps the edit, unless that has only reworded a decision.
+    disputed = (i for i in doubted if i.selected or (i.is_decision and i.current))
+    dropped = (item for item in draft.items if item.selected and not item.is_editable)
+    added = frozenset(map(_identity, draft.added_by_edit))
+    return Items(
+        wordings=wordings,
+        disputed=frozenset(map(_identity, disputed)),
+        removed=frozenset(map(_identity, draft.removed_by_edit)),
+        added=added,
+        dropped=added.intersection(map(_identity, dropped)),
+    )
+
+
+def _identity(item: NotesItem) -> str:
+    return item.link if item.records else item.cells.text
 
 
 def unless_approval_edited(

@@ -6,7 +6,7 @@ reworded since is not reverted.
 
 import re
 from collections import Counter
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 from itertools import product
 
@@ -175,19 +175,14 @@ def _new_item(item: NotesItem, earlier: ImportedItem | None) -> NotesItem:
 
 def _pair_with_earlier(
     items: Sequence[NotesItem],
-    imports: Iterable[NotesImport],
+    imports: Sequence[NotesImport],
     kind: NotesItemKind,
     stored: Iterable[Decision] = (),
 ) -> list[ImportedItem | None]:
-    """Return for each item how earlier notes had it, if they did."""
-    latest: dict[object, ImportedItem] = {}
-    for record in imports:
-        for old in record.items:
-            if old.kind is kind:
-                latest.setdefault(old.numbers or old.read, old)
-    remaining = list(latest.values())
-    pairs: dict[int, ImportedItem] = {}
+    """Return for each item how earlier notes or an edit had it, if they did."""
     by_wording = {each.text.removesuffix("."): (each.number,) for each in stored}
+    remaining = _latest_items(imports, kind, by_wording)
+    pairs: dict[int, ImportedItem] = {}
     # Identical items go first, as two people may have actions with the same text.
     # If a task was completed and set again, the saved action is the one still to do.
     current = {by_wording.get(item.text.removesuffix(".")) for item in items}
@@ -219,6 +214,24 @@ def _pair_with_earlier(
             if is_free and _is_reworded(items[index].text, old.read.text):
                 similar[index] = old
     return [pairs.get(index) or similar[index] for index in range(len(items))]
+
+
+def _latest_items(
+    imports: Sequence[NotesImport],
+    kind: NotesItemKind,
+    by_wording: Mapping[str, tuple[int, ...]],
+) -> list[ImportedItem]:
+    """Return each item as the latest notes had it, or else as an edit added it."""
+    latest: dict[object, ImportedItem] = {}
+    for record in imports:
+        for old in record.items:
+            if old.kind is kind:
+                latest.setdefault(old.numbers or old.read, old)
+    for record in imports:
+        for old in record.edited_items:
+            if numbers := by_wording.get(old.read.text.removesuffix(".")):
+                latest.setdefault(numbers, replace(old, numbers=numbers))
+    return list(latest.values())
 
 
 def _is_reworded(new: str, old: str) -> bool:

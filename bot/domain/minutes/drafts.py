@@ -9,6 +9,7 @@ from bot.domain.meetings import Attendance, Decision, Meeting, MinutesStatus
 from bot.domain.minutes.approvals import Approval, states_adoption
 from bot.domain.minutes.imports import ImportedItem, ItemValues
 from bot.domain.minutes.imports import NotesItemKind as NotesItemKind  # noqa: PLC0414
+from bot.domain.minutes.merging import LostEdit
 from bot.domain.minutes.models import MinutesSource
 from bot.domain.minutes.notes import ParsedNotes, TextKind, match_existing
 
@@ -62,8 +63,7 @@ class NotesItem:
     due on another day. ``is_omitted`` means that only the earlier notes have the item.
     ``reopened`` are the affected copies that open again, and ``overruled_by`` is a
     later meeting whose minutes say something else. ``left_open`` are the copies that
-    stay open although the item closes them. ``edited_wording`` is how the minutes
-    had it before an edit removed it, or have it since an edit added it.
+    stay open although the item closes them.
     """
 
     kind: NotesItemKind
@@ -115,7 +115,6 @@ class NotesItem:
     overruled_by: int | None = None
     with_own_date: tuple[int, ...] = ()
     is_omitted: bool = False
-    edited_wording: str = ""
 
     @property
     def is_decision(self) -> bool:
@@ -290,7 +289,8 @@ class NotesDraft:
     ``edit_of`` is the revision of the minutes that the items come from: from an edit to
     its text, or from its lists if ``is_by_hand``. ``unstated`` are other meetings'
     decisions that the edit has removed. ``is_download`` means that the text is the
-    meeting's own minutes, which can't be saved as notes.
+    meeting's own minutes, which can't be saved as notes. ``added_by_edit`` and
+    ``removed_by_edit`` are about the minutes that these notes correct.
     """
 
     token: str
@@ -324,6 +324,8 @@ class NotesDraft:
     approvals: tuple[Approval, ...] = ()
     unread: tuple[str, ...] = ()
     has_old_table: bool = False
+    added_by_edit: tuple[NotesItem, ...] = ()
+    removed_by_edit: tuple[NotesItem, ...] = ()
 
     @property
     def is_attendance_only(self) -> bool:
@@ -411,8 +413,8 @@ class ImportedNotes:
     """What saving a draft changed.
 
     ``is_posted`` means that the minutes were circulated, and ``is_held_back`` that they
-    differ from their records. ``replaced_edits`` counts the edited passages that the
-    notes changed too.
+    differ from their records. ``replaced_edits`` counts the ``lost_edits``, which the
+    notes have overruled.
     """
 
     sig_id: int
@@ -425,6 +427,7 @@ class ImportedNotes:
     is_attendance_only: bool = False
     is_held_back: bool = False
     replaced_edits: int = 0
+    lost_edits: tuple[LostEdit, ...] = ()
     cancelled: int = 0
     withdrawn: int = 0
     reopened: int = 0

@@ -3,13 +3,12 @@
 import html
 import re
 from collections.abc import Sequence
-from typing import NamedTuple
 
 from bot.domain.common.comparing.merging import merge_texts
 from bot.domain.minutes import lists
 from bot.domain.minutes.ancestry import Restored, ancestry_of
 from bot.domain.minutes.imports import ImportedItem, NotesImport
-from bot.domain.minutes.merging import Wordings, merge_edits
+from bot.domain.minutes.merging import EditedNotes, Items, merge_edits
 from bot.domain.minutes.models import (
     LATER_ADDITIONS,
     MinutesSource,
@@ -42,13 +41,6 @@ _REFERENCE = re.compile(r"\b[AD]-\d+")
 _TABLE_ROW = re.compile(r"(?m)^.*[|\t].*")
 
 
-class MergedText(NamedTuple):
-    """New minutes with earlier edits, and how many of those could not be kept."""
-
-    body: str
-    replaced_edits: int = 0
-
-
 def edited_text(versions: Sequence[MinutesVersion]) -> tuple[str, str] | None:
     """Return the minutes as made from notes and as they are now, if edited since."""
     valid = _ancestry(versions)
@@ -78,12 +70,12 @@ def _ancestry(versions: Sequence[MinutesVersion]) -> list[MinutesVersion]:
     return ancestry_of(latest_version(versions), versions)
 
 
-def keep_edits(
+def with_edits(
     composed: str,
     versions: Sequence[MinutesVersion],
-    wordings: Wordings | None = None,
+    items: Items | None = None,
     recorded: str = "",
-) -> MergedText:
+) -> EditedNotes:
     """Carry edits over to newly composed minutes, except where those changed too.
 
     The notes from Slack have their edits already. ``recorded`` is generated from the
@@ -91,17 +83,18 @@ def keep_edits(
     """
     texts = edited_text(versions)
     if texts is None:
-        return MergedText(composed)
+        return EditedNotes(composed)
     parts = (_split_slack_notes(each) for each in (*texts, composed))
     (original, _), (edited, _), (text, from_slack) = parts
     if attendance_of(edited) != attendance_of(original):  # the record has followed
         original = with_attendance_of(original, recorded)
-    body, conflicts = merge_edits(original, edited, text, wordings or Wordings())
+    merged = merge_edits(original, edited, text, items or Items())
+    body = merged.body
     if from_slack:
         body = join([body, lists.SLACK_NOTES, from_slack])
     if not lists.is_rewritten(texts[1]):
         body = lists.with_lists_of(body, composed)
-    return MergedText(normalise_spacing(body), conflicts)
+    return merged._replace(body=normalise_spacing(body))
 
 
 def slack_notes(body: str, versions: Sequence[MinutesVersion]) -> str | None:

@@ -1,161 +1,244 @@
-"""Merge the edits of minutes into a new text, without passing one to another line."""
+"""Carry the edits of minutes over to a new text of their notes.
 
-import html
+Words are only merged between two versions of one line, so no edit can pass to another.
+Wherever else both have changed the same lines, the notes stay and the edit is reported.
+"""
+
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from enum import IntEnum, auto
+from itertools import pairwise
 from typing import NamedTuple
 
 from bot.domain.common import sentences
 from bot.domain.common.comparing.diff import changed_ranges
-from bot.domain.common.comparing.merging import merge_texts
-from bot.domain.common.folding import letters_only
+from bot.domain.common.comparing.merging import (
+    MIN_UNIQUE_LENGTH,
+    merge_order,
+    merge_texts,
+)
+from bot.domain.minutes.counterparts import Line, counterparts, read_line, spelling
 
-_ROW = re.compile(r"(?m)^[-*| ]+([AD]-\d+).*")
-_WORD_END = re.compile(r"(?<=\S)(?!\S)")
-# "Anna Tamm said goodbye at noon" keeps 0.4 of "Anna Tamm said that the fee is fair".
-_MIN_KEPT = 0.6
-_HARD_BREAK = "\n\0break\0"
-_TAG = re.compile(r"\0(?:[AD]-\d+|break)?\0")
+_LINE = re.compile(r"(?P<gap>\s*\n|\A)(?P<text>.*\S)")
+_PARAGRAPH = "\n\n"
+# A text's lines in order. A line has the same key in each version that has it.
+_Lines = dict[int, Line]
 
 
-class Wordings(NamedTuple):
-    """The items of new notes that decide which edits are kept.
+class _Step(IntEnum):
+    """What an added line starts. At one place, rows go first and new sections last."""
 
-    The notes overrule any edit to ``disputed`` and ``added`` ones. An edit has
-    ``removed`` some items, and has added the ``dropped`` ones that are now taken back.
+    NONE = auto()
+    LINE = auto()
+    PARAGRAPH = auto()
+    SECTION = auto()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Items:
+    """The decisions and actions of a preview, whose lines follow its ticks.
+
+    ``wordings`` maps the wordings that an item has had to its identity. The notes
+    overrule any edit to ``disputed`` items. An edit has ``removed`` some items and
+    ``added`` others, of which the ``dropped`` ones are now taken back.
     """
 
-    disputed: Sequence[str] = ()
-    added: Sequence[str] = ()
-    removed: Sequence[str] = ()
-    dropped: Sequence[str] = ()
+    wordings: Mapping[str, str] = field(default_factory=dict)
+    disputed: frozenset[str] = frozenset()
+    removed: frozenset[str] = frozenset()
+    added: frozenset[str] = frozenset()
+    dropped: frozenset[str] = frozenset()
 
 
-def merge_edits(
-    original: str, edited: str, text: str, wordings: Wordings
-) -> tuple[str, int]:
-    """Return a text with the original's edits, and how many it has replaced instead."""
-    refs = set(_ROW.findall(original))
-    wordings = Wordings(*([*filter(None, map(_letters, each))] for each in wordings))
-    lines = _with_lines_back(original, edited, text, wordings)
-    known = set(original.split("\n"))
-    kept = [each for each in lines if each in known or not _is_dropped(each, wordings)]
-    lost = _edits_of_deleted_lines(original, kept, text)
-    edited = "\n".join(lost.get(line, line) for line in kept)
-    text = _sealed(text, original, wordings)
-    tagged = (_tagged(each, refs) for each in (original, edited, text))
-    merged = merge_texts(*_with_reworded_lines(*tagged))
-    edited, body = map(_untagged, merged)
-    conflicts = changed_ranges(edited.split("\n"), body.split("\n"))
-    return body, len([*conflicts]) + len(lines) - len(kept) + len(lost)
+class LostEdit(NamedTuple):
+    """A line as it was edited, or one that was deleted and is now back."""
+
+    line: str
+    is_deletion: bool = False
 
 
-def _with_lines_back(
-    original: str, edited: str, text: str, wordings: Wordings
-) -> list[str]:
-    """Put back the removed items that the notes change or insist on.
+class EditedNotes(NamedTuple):
+    """Notes with the earlier edits, and the edits that they have overruled."""
 
-    An item that was written in such a line's place then stays beside it, whole.
-    """
-    before, after, new = (each.split("\n") for each in (original, edited, text))
-    for span in reversed([*changed_ranges(before, after)]):
-        written = "\n".join(after[span.new_start : span.new_end])
-        removed = [each for each in wordings.removed if not _has_any(written, [each])]
-        for offset, line in reversed([*enumerate(before[span.start : span.end])]):
-            is_wanted = line not in new or _has_any(line, wordings.disputed)
-            if is_wanted and _has_any(line, removed):
-                at = min(span.new_start + offset, span.new_end)
-                is_listed = line.lstrip().startswith(("|", "- "))
-                after[at:at] = [line] if is_listed else [line, ""]
-    return after
+    body: str
+    lost: tuple[LostEdit, ...] = ()
 
 
-def _edits_of_deleted_lines(
-    original: str, edited: Sequence[str], text: str
-) -> dict[str, str]:
-    """Return the edited lines that the notes no longer have, with their originals.
-
-    Merged by words, what was added to such a line would join its neighbour.
-    """
-    before, after, new = (
-        [line for line in lines if line.strip()]
-        for lines in (original.split("\n"), edited, text.split("\n"))
-    )
-    changed = [line for line in before if line not in new]
-    remaining = {_original_of(line, changed) for line in new if line not in before}
-    deleted = set(changed) - remaining
-    replaced = [line for line in before if line not in after]
-    origins = {e: _original_of(e, replaced) for e in after if e not in before}
-    return {e: old for e, old in origins.items() if old in deleted}
-
-
-def _sealed(text: str, original: str, wordings: Wordings) -> str:
-    """Tag the words of the lines that take no edits, so that any edit conflicts.
-
-    Among them are the lines that are another sentence now.
-    """
-    known = set(original.split("\n"))
-    replaced = sorted(known - set(text.split("\n")))
-    lines = []
-    for line in text.split("\n"):
-        is_sealed = _has_any(line, wordings.disputed)
-        if line not in known:
-            is_added = _has_any(line, wordings.added)
-            is_sealed = is_sealed or is_added or not _original_of(line, replaced)
-        lines.append(_WORD_END.sub("\0\0", line) if is_sealed else line)
-    return "\n".join(lines)
-
-
-def _is_dropped(line: str, wordings: Wordings) -> bool:
-    """Whether a line states an item that is taken back, and nothing else."""
-    return _has_any(line, wordings.dropped) and len(sentences.split(line)) == 1
-
-
-def _has_any(markdown: str, wordings: Iterable[str]) -> bool:
-    letters = _letters(html.unescape(markdown))
-    return any(each in letters for each in wordings)
-
-
-def _letters(text: str) -> str:
-    return letters_only(text).casefold()
-
-
-def _original_of(line: str, replaced: Sequence[str]) -> str:
-    """Return the replaced line that this has most words of, if it has enough."""
-    words = set(line.split())
-    shares = {
-        old: len(words.intersection(old.split())) / len(set(old.split()))
-        for old in replaced
-        if old.strip()
+def merge_edits(original: str, edited: str, text: str, items: Items) -> EditedNotes:
+    """Return a text with the edits that were made to the original."""
+    spellings = {spelling(each): item for each, item in items.wordings.items()}
+    spellings.pop("", None)
+    before, after, new = (_read(each, spellings) for each in (original, edited, text))
+    base = dict(enumerate(before))
+    notes = _keyed(new, counterparts(before, new), first=len(before))
+    origins = {
+        at: key
+        for at, key in counterparts(before, after).items()
+        if not _is_other_item(base[key], after[at], items)
     }
-    best = max(shares, key=shares.__getitem__, default="")
-    return best if shares.get(best, 0) >= _MIN_KEPT else ""
+    origins |= _added_twice(after, origins, notes, base)
+    edit = _keyed(after, origins, first=len(before) + len(new))
+    return _Merge(base, edit, notes, items).result()
 
 
-def _with_reworded_lines(original: str, edited: str, composed: str) -> list[str]:
-    """Apply the edits of lines that the notes still have, wherever those are now."""
-    before, after, new = (text.split("\n") for text in (original, edited, composed))
-    for span in list(changed_ranges(before, after)):
-        if span.end - span.start != span.new_end - span.new_start:
-            continue
-        for at, line in enumerate(after[span.new_start : span.new_end], span.start):
-            old = before[at]
-            if before.count(old) == new.count(old) == 1 and line not in new:
-                before[at] = line
-                new[new.index(old)] = line
-    return ["\n".join(lines) for lines in (before, after, new)]
+def _read(text: str, spellings: Mapping[str, str]) -> list[Line]:
+    matches = _LINE.finditer(text.rstrip())
+    return [read_line(each["text"], each["gap"], spellings) for each in matches]
 
 
-def _tagged(text: str, refs: set[str]) -> str:
-    """Tag words with their row's number, so that no edit passes to another row."""
-
-    def tag(row: re.Match[str]) -> str:
-        return row[0].replace(" ", f" \0{row[1]}\0") if row[1] in refs else row[0]
-
-    # Breaks become lines, or deleting a line would also change its neighbour.
-    tagged = _ROW.sub(tag, text).replace("\n\n", "\n\0\0\n")
-    return tagged.replace("  \n", f"{_HARD_BREAK}\n")
+def _keyed(lines: Sequence[Line], origins: Mapping[int, int], first: int) -> _Lines:
+    return {origins.get(at, first + at): line for at, line in enumerate(lines)}
 
 
-def _untagged(text: str) -> str:
-    return _TAG.sub("", text.replace(_HARD_BREAK, "  "))
+def _is_other_item(old: Line, new: Line, items: Items) -> bool:
+    """Whether an edit has overwritten a line that only stated one item."""
+    return bool((old.items - new.items) & items.removed) and _is_one_sentence(old)
+
+
+def _is_one_sentence(line: Line) -> bool:
+    return line.text.startswith("|") or len(sentences.split(line.text)) == 1
+
+
+def _added_twice(
+    edited: Sequence[Line], origins: Mapping[int, int], notes: _Lines, base: _Lines
+) -> dict[int, int]:
+    """Return the notes' keys for the edit's new lines that they have added too."""
+    own = [at for at in range(len(edited)) if at not in origins]
+    keys = [key for key in notes if key not in base]
+    pairs = counterparts([notes[key] for key in keys], [edited[at] for at in own])
+    candidates = {own[at]: keys[index] for at, index in pairs.items()}
+    known = {**origins, **candidates}
+    neighbours = set(pairwise(notes))
+    found = {}
+    for at, key in candidates.items():
+        places = {(known.get(at - 1), key), (key, known.get(at + 1))}
+        is_distinctive = len("".join(edited[at].words)) >= MIN_UNIQUE_LENGTH
+        if is_distinctive or places & neighbours:
+            found[at] = key
+    return found
+
+
+@dataclass(frozen=True, slots=True)
+class _Merge:
+    base: _Lines
+    edit: _Lines
+    notes: _Lines
+    items: Items
+
+    def result(self) -> EditedNotes:
+        overruled = set(self._overruled_rewrites())
+        texts = {}
+        lost = []
+        for key in self._order():
+            old, edited, new = (
+                lines[key].text if key in lines else ""
+                for lines in (self.base, self.edit, self.notes)
+            )
+            if edited in {old, new}:
+                texts[key] = new
+                continue
+            if key in overruled or self._is_undone(key):
+                wanted = edited
+                texts[key] = new
+            elif new == old or (not new and self.edit[key].items & self.items.added):
+                wanted = texts[key] = edited
+            else:
+                wanted, texts[key] = _merge_line(old, edited, new)
+            if texts[key] != wanted and edited:
+                lost.append(LostEdit(edited))
+            elif texts[key] != wanted and key not in overruled:
+                lost.append(LostEdit(new, is_deletion=True))
+        return EditedNotes(self._joined(texts), tuple(lost))
+
+    def _is_undone(self, key: int) -> bool:
+        """Whether the ticks in the preview reverse any edit to a line."""
+        if key in self.notes:
+            return bool(self.notes[key].items & self.items.disputed)
+        line = self.edit[key]
+        return bool(line.items & self.items.dropped) and _is_one_sentence(line)
+
+    def _is_untouched(self, key: int) -> bool:
+        is_same = key in self.notes and self.notes[key].text == self.base[key].text
+        return is_same and not self._is_undone(key)
+
+    def _overruled_rewrites(self) -> Iterator[int]:
+        """Yield the old and new lines of rewritten passages that the notes change.
+
+        An item that the edit has removed or added is no part of such a passage.
+        """
+        keys = list(self.edit)
+        for span in changed_ranges(list(self.base), keys):
+            old = [key for key in range(span.start, span.end) if key not in self.edit]
+            old = [key for key in old if not self.base[key].items & self.items.removed]
+            new = keys[span.new_start : span.new_end]
+            new = [key for key in new if key not in self.base]
+            new = [key for key in new if not self.edit[key].items & self.items.added]
+            if new and not all(map(self._is_untouched, old)):
+                yield from old + new
+
+    def _order(self) -> list[int]:
+        """Place each line that only one text has after the shared line above it."""
+        notes, edit = map(self._with_deleted, (self.notes, self.edit))
+        shared = merge_order(
+            list(self.base),
+            [key for key in notes if key in self.base or key in self.edit],
+            [key for key in edit if key in self.base],
+        )
+        positions = {key: (at, _Step.NONE) for at, key in enumerate(shared)}
+        for keys, lines in ((notes, self.notes), (edit, self.edit)):
+            for above, key in pairwise([-1, *keys]):
+                if key not in positions:
+                    at, step = positions.get(above, (-1, _Step.NONE))
+                    own = _step_to(lines[key]) if above in lines else _Step.NONE
+                    positions[key] = at, max(step, own)
+        return sorted(positions, key=positions.__getitem__)
+
+    def _with_deleted(self, lines: _Lines) -> list[int]:
+        """Return a text's keys, with deleted lines above whatever replaces them."""
+        keys = list(lines)
+        for span in reversed([*changed_ranges(list(self.base), keys)]):
+            deleted = [key for key in range(span.start, span.end) if key not in lines]
+            keys[span.new_start : span.new_start] = deleted
+        return keys
+
+    def _joined(self, texts: Mapping[int, str]) -> str:
+        base, edit, notes = map(_gaps, (self.base, self.edit, self.notes))
+        gaps = base | notes | dict(edit.items() - base.items())
+        lines = self.edit | self.notes
+        keys = [key for key, text in texts.items() if text]
+        parts = [texts[key] for key in keys[:1]]
+        for above, key in pairwise(keys):
+            usual = _gap_between(lines[above], lines[key])
+            parts += [gaps.get((above, key), usual), texts[key]]
+        return "".join(parts)
+
+
+def _merge_line(old: str, edited: str, new: str) -> tuple[str, str]:
+    """Return a line with both sides' changes: as the edit and the notes want it."""
+    if not (old and edited and new):
+        return edited, new
+    before, after = (_read("\n".join(sentences.split(e)), {}) for e in (old, new))
+    remaining = counterparts(before, after).values()
+    gone = (each.text for at, each in enumerate(before) if at not in remaining)
+    if before[1:] and any(sentence not in edited for sentence in gone):
+        return edited, new
+    return merge_texts(old, edited, new)
+
+
+def _step_to(line: Line) -> _Step:
+    if line.text.startswith("#"):
+        return _Step.SECTION
+    return _Step.PARAGRAPH if _PARAGRAPH in line.gap else _Step.LINE
+
+
+def _gap_between(above: Line, line: Line) -> str:
+    """Return the break between two lines that are neighbours in no version."""
+    starts = {each.text.lstrip()[:1] for each in (above, line)}
+    if starts in ({"|"}, {"-"}):
+        return "\n"
+    return line.gap if line.gap and starts.isdisjoint("|-#") else _PARAGRAPH
+
+
+def _gaps(lines: _Lines) -> dict[tuple[int, int], str]:
+    return {(above, key): lines[key].gap for above, key in pairwise(lines)}

@@ -7,13 +7,16 @@ from itertools import permutations
 import pytest
 
 from bot.compat.adapters import notes_matching
-from bot.compat.adapters.notes_patches import reported_closed, restore_action
+from bot.compat.adapters.notes_patches import (
+    keep_edits,
+    reported_closed,
+    restore_action,
+)
 from bot.domain.actions import ALL_CLUSTERS, ActionItem, ActionStatus
 from bot.domain.meetings import Attendance, Decision, DecisionStatus, MinutesStatus
 from bot.domain.meetings.decisions import RecordedDecision
 from bot.domain.minutes import MinutesVersion, corrections
 from bot.domain.minutes.drafts import OWNER_NOTE, NotesItem
-from bot.domain.minutes.edits import keep_edits
 from bot.domain.minutes.imports import (
     ActionState,
     ChangedAction,

@@ -15,6 +15,7 @@ from bot.services.actions import commands as actions
 from bot.services.meetings import attendance
 from bot.services.minutes import commands as minutes
 from templates.minutes import document, moves, printing
+from templates.minutes.notes import saved
 
 from support.meetings.listed_minutes import (
     FRENCH,
@@ -48,6 +49,10 @@ def group(database):
 def approve(group, number=1):
     revision = group.record(number).revision
     return group.do(minutes.approve, number=number, revision=revision)
+
+
+def confirmation(result):
+    return str([block.to_dict() for block in saved(result).blocks])
 
 
 def apply_edit(group, old, new):
@@ -665,3 +670,59 @@ def test_last_apology_can_be_removed(group, way):
 
     assert not group.record(1).present.apologies
     assert "Apologies: Lisbon" not in body(group)
+
+
+def test_actions_that_both_have_written_over_one_line_both_stay(group):
+    slides = ROOM.replace("book a room", "send the slides")
+    mayor = ROOM.replace("book a room", "call the mayor")
+    apply_edit(group, ROOM, slides)
+
+    group.save(1, NOTES.replace(ROOM, mayor))
+
+    assert re.findall("Action: .*2027", body(group)) == [mayor, slides]
+
+
+def test_warning_about_an_added_action_outlasts_a_change_in_the_preview(group):
+    apply_edit(group, ROOM, f"{ROOM}\n\n{SLIDES}")
+    view = group.preview(1, f"We met.\n\n{NOTES}")
+
+    view = group.edit_item(view, 2, due="2027-06-09")
+
+    assert "would undo an edit" in shown(view)
+
+
+def test_unanswered_action_is_not_taken_for_a_similar_one_in_the_notes(group):
+    group.edit(1, ROOM, f"{ROOM}\n\n{SLIDES}")
+    mayor = SLIDES.replace("send the slides", "call the mayor")
+
+    group.save(1, f"{NOTES}\n\n{mayor}")
+
+    assert re.findall("Action: .*2027", body(group)) == [ROOM, mayor, SLIDES]
+
+
+def test_notes_correct_a_decision_that_an_edit_has_added(group):
+    apply_edit(group, GREEN, f"{GREEN}\nDecision: We print 10 posters")
+
+    result = group.confirm(group.preview(1, f"{NOTES}\nDecision: We print 16 posters"))
+
+    assert group.decisions()[2:] == [(1, "We print 16 posters")]
+    assert "10 posters" not in body(group)
+    assert "> Decision: We print 10 posters" in confirmation(result)
+
+
+def test_confirmation_quotes_a_deleted_line_that_is_back(group):
+    group.save(2, "We met.\n\nThe R&D budget was discussed at length.")
+    group.edit(2, "The R&amp;D budget was discussed at length.", "")
+
+    view = group.preview(2, "We met.\n\nThe R&D budget was discussed in brief.")
+
+    quote = "> _Deleted, now back:_ The R&amp;D budget was discussed in brief."
+    assert quote in confirmation(group.confirm(view))
+
+
+def test_move_is_not_offered_for_minutes_with_notes_from_slack(group):
+    assert moves.move_buttons(1, group.record(1))
+
+    group.group.note("Piet left early.")
+
+    assert not moves.move_buttons(1, group.record(1))

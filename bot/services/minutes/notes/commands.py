@@ -110,7 +110,8 @@ def _result(
         is_held_back=published.has_unanswered_edits,
         is_attendance_only=draft.is_attendance_only,
         unanswered=sum(bool(item.choices) for item in draft.items),
-        replaced_edits=published.replaced_edits,
+        replaced_edits=len(published.lost_edits),
+        lost_edits=published.lost_edits,
         approvals=(*decided, *_overlooked(draft)),
         **saved.counts,
     )

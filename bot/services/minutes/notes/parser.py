@@ -294,7 +294,13 @@ def _given_saved_minutes(
         conflicts.unless_approval_edited(each, old.approvals, new.approvals)
         for each in draft.approvals
     )
-    return replace(draft, items=tuple(items), approvals=tuple(offers))
+    return replace(
+        draft,
+        items=tuple(items),
+        approvals=tuple(offers),
+        added_by_edit=tuple(conflicts.only_in(new.items, old.items)),
+        removed_by_edit=tuple(conflicts.only_in(old.items, new.items)),
+    )
 
 
 def _edited_text(work: UnitOfWork, meeting: Meeting) -> tuple[str, str] | None:

@@ -6,10 +6,10 @@ from typing import NamedTuple
 
 from bot.domain.meetings import Meeting, MinutesStatus
 from bot.domain.minutes import MinutesSource, edits, lists
-from bot.domain.minutes.conflicts import undoes_edit
+from bot.domain.minutes.conflicts import items_to_merge, undoes_edit
 from bot.domain.minutes.drafts import NotesDraft
 from bot.domain.minutes.imports import NotesImport
-from bot.domain.minutes.merging import Wordings
+from bot.domain.minutes.merging import LostEdit
 from bot.domain.minutes.notes.lines import normalise_spaces
 from bot.domain.minutes.notes.template.filled_in import written_text
 from bot.domain.minutes.text import tidy_body
@@ -31,7 +31,7 @@ class Published(NamedTuple):
 
     is_posted: bool = False
     has_unanswered_edits: bool = False
-    replaced_edits: int = 0
+    lost_edits: tuple[LostEdit, ...] = ()
 
 
 class NewVersion:
@@ -62,7 +62,7 @@ class NewVersion:
         draft = self._draft
         composed = self._composed(record)
         earlier = record.versions if draft.text else ()
-        text = edits.keep_edits(composed, earlier, self._wordings(), self._before)
+        text = edits.with_edits(composed, earlier, items_to_merge(draft), self._before)
         is_unanswered = False
         if text.body != composed:
             notes_import = replace(notes_import, composed=composed)
@@ -83,7 +83,7 @@ class NewVersion:
             is_posted=not (stays_draft or is_unanswered),
             notes_import=replace(notes_import, has_unanswered_edits=is_unanswered),
         )
-        return Published(is_posted, is_unanswered, text.replaced_edits)
+        return Published(is_posted, is_unanswered, text.lost)
 
     def _generate(self, record: MinutesSource) -> str:
         return self._compose(replace(record, versions=()), "")
@@ -138,19 +138,6 @@ class NewVersion:
                 wording = html.escape(item.cells.text or item.current.text, quote=False)
                 body = with_mark(body, wording, mark)
         return body
-
-    def _wordings(self) -> Wordings:
-        items = [i for i in self._draft.items if i.is_editable and i.cells.text]
-        doubted = (item for item in items if item.is_conflict)
-        # An unticked item keeps the edit, unless that has only reworded a decision.
-        disputed = (i for i in doubted if i.selected or (i.is_decision and i.current))
-        dropped = (i for i in self._draft.items if i.selected and not i.is_editable)
-        return Wordings(
-            disputed=[item.cells.text for item in disputed],
-            added=[item.cells.text for item in items if not item.numbers],
-            removed=[item.edited_wording for item in items if item.edited_wording],
-            dropped=[item.edited_wording for item in dropped if undoes_edit(item)],
-        )
 
     def _reason(self) -> str:
         if self._draft.edit_of:

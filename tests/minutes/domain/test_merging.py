@@ -1,0 +1,115 @@
+"""An edit stays with its own line of the notes, or is reported."""
+
+import pytest
+
+from bot.domain.minutes.merging import Items, LostEdit, merge_edits
+
+PILOT = "The pilot runs in three wards of the county hospital until May."
+COSTS = "Costs rose by 12 per cent."
+VENUE = "Nobody has found a venue yet."
+LOWER = COSTS.replace("12", "8")
+TABLE = "| Task | Who |\n| --- | --- |\n| Book a room | Anna |"
+ROW = "| Send the slides | Piet |"
+
+
+def text(*paragraphs):
+    return "\n\n".join(paragraphs)
+
+
+def merge(*texts):
+    return merge_edits(*texts, Items())
+
+
+@pytest.mark.parametrize("is_swapped", [False, True])
+@pytest.mark.parametrize(
+    ("original", "one", "other", "expected"),
+    [
+        pytest.param(
+            text(COSTS, PILOT, VENUE),
+            text(PILOT, VENUE, COSTS),
+            text(LOWER, PILOT, VENUE),
+            text(PILOT, VENUE, LOWER),
+            id="moved and changed",
+        ),
+        pytest.param(
+            TABLE,
+            text(TABLE, VENUE),
+            f"{TABLE}\n{ROW}",
+            text(f"{TABLE}\n{ROW}", VENUE),
+            id="row before paragraph",
+        ),
+        pytest.param(
+            PILOT,
+            text(PILOT, "### Conference", VENUE),
+            text(PILOT, COSTS),
+            text(PILOT, COSTS, "### Conference", VENUE),
+            id="paragraph before section",
+        ),
+        pytest.param(
+            text("### Trial", PILOT),
+            text("### Wards", PILOT),
+            text("### Trial", COSTS, PILOT),
+            text("### Wards", COSTS, PILOT),
+            id="under a new heading",
+        ),
+        pytest.param(
+            text(PILOT, COSTS),
+            text(PILOT, "Noted.", COSTS),
+            text(PILOT, COSTS, "Noted."),
+            text(PILOT, "Noted.", COSTS, "Noted."),
+            id="short line in two places",
+        ),
+        pytest.param(
+            COSTS, f"{COSTS} {PILOT}", LOWER, f"{LOWER} {PILOT}", id="extended"
+        ),
+    ],
+)
+def test_independent_changes_both_apply(original, one, other, expected, is_swapped):
+    changes = (other, one) if is_swapped else (one, other)
+
+    assert merge(original, *changes) == (expected, ())
+
+
+def test_line_that_both_have_added_is_printed_once():
+    notes = text(PILOT, COSTS, VENUE)
+
+    assert merge(text(PILOT, COSTS), text(VENUE, PILOT, COSTS), notes) == (notes, ())
+
+
+def test_rows_that_both_have_added_stay_in_the_table():
+    other = "| Order lunch | Jo |"
+
+    merged = merge(TABLE, f"{TABLE}\n{ROW}", f"{TABLE}\n{other}")
+
+    assert merged == (f"{TABLE}\n{other}\n{ROW}", ())
+
+
+@pytest.mark.parametrize(
+    ("original", "edited", "notes"),
+    [
+        pytest.param(COSTS, "It got dearer.", LOWER, id="rewritten"),
+        pytest.param(
+            f"{PILOT} {COSTS}", text(PILOT, COSTS), f"{PILOT} {LOWER}", id="split"
+        ),
+        pytest.param(
+            text(PILOT, COSTS), f"{PILOT} {COSTS}", text(PILOT, LOWER), id="joined"
+        ),
+        pytest.param(
+            f"{PILOT} Anna Tamm said that the fee is fair.",
+            f"{PILOT} Piet Sousa said that the fee is fair.",
+            f"{PILOT} Anna Tamm said goodbye at noon.",
+            id="another sentence",
+        ),
+    ],
+)
+def test_notes_overrule_an_edit_that_they_contradict(original, edited, notes):
+    lost = tuple(map(LostEdit, edited.split("\n\n")))
+
+    assert merge(original, edited, notes) == (notes, lost)
+
+
+def test_edit_is_reported_if_too_many_lines_have_changed_to_compare(monkeypatch):
+    monkeypatch.setattr("bot.domain.minutes.counterparts._MAX_PAIRS", 0)
+    edited = COSTS.replace("Costs", "Fees")
+
+    assert merge(COSTS, edited, LOWER) == (LOWER, (LostEdit(edited),))
