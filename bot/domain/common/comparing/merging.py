@@ -276,11 +276,13 @@ def merge_order(base: Sequence[T], ours: Sequence[T], theirs: Sequence[T]) -> li
     """Return our list with the items that they moved or added placed as in theirs."""
     moved = set(moved_items(base, theirs)) | (set(theirs) - set(base))
     order = [item for item in ours if item not in moved]
-    placed = [item for item in theirs if item in moved or item in ours]
-    first_staying = next((item for item in placed if item not in moved), None)
-    at = len(order) if first_staying is None else order.index(first_staying)
-    for item in placed:
+    places = {item: (at, 0) for at, item in enumerate(order)}
+    # Items at their top go just above the first one that stays.
+    first = next((places[item][0] for item in theirs if item in places), len(order))
+    at = first - 1
+    offset = len(theirs)
+    for item in theirs:
         if item in moved:
-            order.insert(at, item)
-        at = order.index(item) + 1
-    return order
+            places[item] = at, offset + 1
+        at, offset = places.get(item, (at, offset))
+    return sorted(places, key=places.__getitem__)
