@@ -7,7 +7,7 @@ from bot.domain.actions import ActionStatus
 from bot.domain.actions.statements import Statement, first_version, in_force
 from bot.domain.meetings import DecisionStatus
 from bot.domain.minutes.approvals import Approval
-from bot.domain.minutes.drafts import NotesDraft, NotesItem
+from bot.domain.minutes.drafts import ITEM_FIELDS, NotesDraft, NotesItem
 from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import ItemValues
 from bot.domain.minutes.merging import Items
@@ -74,6 +74,36 @@ def unless_edited(
     return _unticked(item, _EDITED) if is_undoing else item
 
 
+def with_edited_cells(
+    item: NotesItem, original: Sequence[NotesItem], edited: Sequence[NotesItem]
+) -> NotesItem:
+    """Keep the saved edits to the cells of a template's row that are still the same.
+
+    An untouched row has no statement, which is where other rows keep their edits.
+    """
+    untouched = NotesItem(kind=item.kind, text="")
+    before = next((each for each in original if _states(each, item)), untouched)
+    after = next((each for each in edited if _states(each, item)), untouched)
+    rows = (e for e in edited if not e.is_decision and e.numbers == item.numbers)
+    is_saved = all(each.is_unchanged for each in rows)
+    if not (item.prefilled and is_saved) or _is_among(item, [before]):
+        return item
+    for name in ITEM_FIELDS:
+        old = getattr(before.cells, name)
+        if getattr(item.cells, name) == old != getattr(after.cells, name):
+            item = replace(item, **{name: getattr(after, name)})
+    if item.status is before.status and item.status is not after.status:
+        item = replace(
+            item,
+            is_done=after.is_done,
+            is_cancelled=after.is_cancelled,
+            closed_for=after.closed_for,
+            cancelled_for=after.cancelled_for,
+            read_status=item.status,
+        )
+    return item
+
+
 def undoes_edit(item: NotesItem) -> bool:
     """Whether ``unless_edited`` has unticked an item."""
     return item.warning == _EDITED
@@ -99,11 +129,14 @@ def items_to_merge(draft: NotesDraft) -> Items:
     # An unticked item keeps the edit, unless that has only reworded a decision.
     disputed = (i for i in doubted if i.selected or (i.is_decision and i.current))
     dropped = (item for item in draft.items if item.selected and not item.is_editable)
+    declined = (item for item in draft.items if undoes_edit(item) and not item.selected)
+    removed = frozenset(map(_identity, draft.removed_by_edit))
     added = frozenset(map(_identity, draft.added_by_edit))
     return Items(
         wordings=wordings,
         disputed=frozenset(map(_identity, disputed)),
-        removed=frozenset(map(_identity, draft.removed_by_edit)),
+        removed=removed,
+        declined=removed.intersection(map(_identity, declined)),
         added=added,
         dropped=added.intersection(map(_identity, dropped)),
     )
@@ -122,7 +155,7 @@ def unless_approval_edited(
 
 
 def _is_among(item: NotesItem, items: Sequence[NotesItem]) -> bool:
-    return any(_cells(each) == _cells(item) for each in items)
+    return any(each.is_editable and _cells(each) == _cells(item) for each in items)
 
 
 def _cells(item: NotesItem) -> tuple[object, ...]:

@@ -5,6 +5,7 @@ Wherever else both have changed the same lines, the notes stay and the edit is r
 """
 
 import re
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from enum import IntEnum, auto
@@ -21,6 +22,9 @@ from bot.domain.common.comparing.merging import (
 from bot.domain.minutes.counterparts import Line, counterparts, read_line, spelling
 
 _LINE = re.compile(r"(?P<gap>\s*\n|\A)(?P<text>.*\S)")
+_WORD = re.compile(r"\w+")
+# A shorter sentence, such as "All agreed", may well be meant twice.
+_MIN_WORDS = 3
 _PARAGRAPH = "\n\n"
 # A text's lines in order. A line has the same key in each version that has it.
 _Lines = dict[int, Line]
@@ -40,13 +44,15 @@ class Items:
     """The decisions and actions of a preview, whose lines follow its ticks.
 
     ``wordings`` maps the wordings that an item has had to its identity. The notes
-    overrule any edit to ``disputed`` items. An edit has ``removed`` some items and
-    ``added`` others, of which the ``dropped`` ones are now taken back.
+    overrule any edit to ``disputed`` items. An edit has ``removed`` some items, of
+    which the ``declined`` ones stay out. It has ``added`` others, of which the
+    ``dropped`` ones are taken back.
     """
 
     wordings: Mapping[str, str] = field(default_factory=dict)
     disputed: frozenset[str] = frozenset()
     removed: frozenset[str] = frozenset()
+    declined: frozenset[str] = frozenset()
     added: frozenset[str] = frozenset()
     dropped: frozenset[str] = frozenset()
 
@@ -79,6 +85,7 @@ def merge_edits(original: str, edited: str, text: str, items: Items) -> EditedNo
     }
     origins |= _added_twice(after, origins, notes, base)
     edit = _keyed(after, origins, first=len(before) + len(new))
+    edit = _without_repeats(edit, notes, base)
     return _Merge(base, edit, notes, items).result()
 
 
@@ -119,6 +126,28 @@ def _added_twice(
     return found
 
 
+def _without_repeats(edit: _Lines, notes: _Lines, base: _Lines) -> _Lines:
+    """Remove the edit's new sentences that the notes have added to another line."""
+    known = _sentences(base)
+    in_notes = _sentences(notes)
+    lines = dict(edit)
+    for sentence, key in _sentences(edit).items():
+        if sentence not in known and in_notes.get(sentence, key) != key:
+            rest = lines[key].text.replace(f"{sentence} ", "").removesuffix(sentence)
+            lines[key] = lines[key]._replace(text=rest.rstrip("- "))
+    return lines
+
+
+def _sentences(lines: _Lines) -> dict[str, int]:
+    """Return the key of each sentence's line, except in tables and headings."""
+    found = {}
+    for key, line in lines.items():
+        if not line.text.startswith(("|", "#")):
+            parts = sentences.split(line.text.lstrip("- "))
+            found |= {each: key for each in parts if len(each.split()) >= _MIN_WORDS}
+    return found
+
+
 @dataclass(frozen=True, slots=True)
 class _Merge:
     base: _Lines
@@ -131,25 +160,44 @@ class _Merge:
         texts = {}
         lost = []
         for key in self._order():
-            old, edited, new = (
-                lines[key].text if key in lines else ""
-                for lines in (self.base, self.edit, self.notes)
-            )
+            old, edited, new = self._versions(key)
             if edited in {old, new}:
                 texts[key] = new
                 continue
-            if key in overruled or self._is_undone(key):
-                wanted = edited
-                texts[key] = new
-            elif new == old or (not new and self.edit[key].items & self.items.added):
-                wanted = texts[key] = edited
-            else:
-                wanted, texts[key] = _merge_line(old, edited, new)
+            wanted, texts[key] = (edited, new) if key in overruled else self._line(key)
             if texts[key] != wanted and edited:
                 lost.append(LostEdit(edited))
             elif texts[key] != wanted and key not in overruled:
                 lost.append(LostEdit(new, is_deletion=True))
+        lost += self._deletions_in_new_lines()
         return EditedNotes(self._joined(texts), tuple(lost))
+
+    def _versions(self, key: int) -> list[str]:
+        texts = self.base, self.edit, self.notes
+        return [lines[key].text if key in lines else "" for lines in texts]
+
+    def _line(self, key: int) -> tuple[str, str]:
+        """Return an edited line as the edit would have it, and as it will be."""
+        old, edited, new = self._versions(key)
+        if self._is_undone(key):
+            return edited, new
+        if new == old or (not new and self.edit[key].items & self.items.added):
+            return edited, edited
+        wanted, merged = _merge_line(old, edited, new)
+        if not (old and new and self.base[key].items & self.items.removed):
+            return wanted, merged
+        if self.notes[key].items - self.base[key].items:  # the edit wasn't about these
+            return edited, new
+        return wanted, wanted if self.base[key].items & self.items.declined else merged
+
+    def _deletions_in_new_lines(self) -> Iterator[LostEdit]:
+        """Yield what the edit has deleted, and the notes have moved to another line."""
+        in_edit = _sentences(self.edit)
+        in_notes = _sentences(self.notes)
+        for sentence, key in _sentences(self.base).items():
+            is_deleted = key not in self.edit and sentence not in in_edit
+            if is_deleted and in_notes.get(sentence, key) != key:
+                yield LostEdit(sentence, is_deletion=True)
 
     def _is_undone(self, key: int) -> bool:
         """Whether the ticks in the preview reverse any edit to a line."""
@@ -223,7 +271,16 @@ def _merge_line(old: str, edited: str, new: str) -> tuple[str, str]:
     gone = (each.text for at, each in enumerate(before) if at not in remaining)
     if before[1:] and any(sentence not in edited for sentence in gone):
         return edited, new
-    return merge_texts(old, edited, new)
+    merged = merge_texts(old, edited, new)
+    # Both may have added the same thing to a list, in different places.
+    repeated = _words(merged.theirs) - (_words(edited) | _words(new))
+    if repeated.keys() - _words(old).keys():
+        return edited, new
+    return merged
+
+
+def _words(text: str) -> Counter[str]:
+    return Counter(_WORD.findall(text))
 
 
 def _step_to(line: Line) -> _Step:

@@ -76,6 +76,21 @@ def test_line_that_both_have_added_is_printed_once():
     assert merge(text(PILOT, COSTS), text(VENUE, PILOT, COSTS), notes) == (notes, ())
 
 
+@pytest.mark.parametrize("is_swapped", [False, True])
+@pytest.mark.parametrize("bullet", ["", "- "])
+def test_sentence_that_both_have_added_is_printed_once(is_swapped, bullet):
+    changes = f"{PILOT} {VENUE}", text(PILOT, bullet + VENUE)
+    edited, notes = changes[::-1] if is_swapped else changes
+
+    assert merge(PILOT, edited, notes) == (notes, ())
+
+
+def test_deleted_line_that_comes_back_within_another_is_reported():
+    merged = merge(text(PILOT, VENUE), PILOT, f"{PILOT} {VENUE}")
+
+    assert merged.lost == (LostEdit(VENUE, is_deletion=True),)
+
+
 def test_rows_that_both_have_added_stay_in_the_table():
     other = "| Order lunch | Jo |"
 
@@ -99,6 +114,12 @@ def test_rows_that_both_have_added_stay_in_the_table():
             f"{PILOT} Piet Sousa said that the fee is fair.",
             f"{PILOT} Anna Tamm said goodbye at noon.",
             id="another sentence",
+        ),
+        pytest.param(
+            "Present: Anna, Piet, Clara",
+            "Present: Anna, Piet, Clara, Jo",
+            "Present: Jo, Anna, Piet, Clara",
+            id="added in two places",
         ),
     ],
 )

@@ -101,8 +101,8 @@ def test_lines_keep_their_own_changes(database, seed):
             assert printed == theirs, "correction lost"
         elif theirs == old and (":" in form or not result.replaced_edits):
             assert printed == ours, "edit lost"
-    unticked = [i.cells.text.lower() for i in view.draft.items if not i.selected]
-    for line in {each for each in lines if ":" in each} ^ set(recorded(group)):
-        is_shown = any(wording in line.lower() for wording in unticked)
-        assert is_shown or group.misquotes(1), "not as recorded"
+    differing = {each for each in lines if ":" in each} ^ set(recorded(group))
+    for line in differing:
+        assert line.startswith("Decision"), "not as recorded"
+        assert group.misquotes(1), "not marked"
     assert not result.is_held_back, "asked again"

@@ -566,7 +566,8 @@ def test_replaced_line_is_never_spliced_with_the_notes_change(group, answer):
 
     group.save(1, NOTES.replace(ROOM, resent))
 
-    assert re.findall("Action: .*2027", body(group)) == [resent, other]
+    expected = [other] if answer == "saved" else [resent, other]
+    assert re.findall("Action: .*2027", body(group)) == expected
 
 
 @pytest.mark.parametrize("listed", ["{0}\n{1}", "{1}\n{0}"])
@@ -597,7 +598,7 @@ def test_line_comes_back_in_its_place(group):
     other = "Action: Anna Tamm to call the mayor by 2 June 2027"
     group.confirm(group.edit(2, f"cold.  \n{SLIDES}", f"warm.  \n{other}"))
 
-    group.save(2, f"It was cold.\n{SLIDES.replace('2 June', '9 June')}")
+    group.save(2, f"It was cold.\n{SLIDES.replace('2 June', '9 June')}", {0: True})
 
     assert re.findall("warm|slides by|mayor by", body(group, 2)) == [
         *("warm", "slides by", "mayor by")

@@ -20,6 +20,7 @@ from bot.domain.minutes import (
     corrections,
     edits,
     latest_version,
+    outcomes,
 )
 from bot.domain.minutes import drafts as minutes_drafts
 from bot.domain.minutes.drafts import (
@@ -289,6 +290,12 @@ def _given_saved_minutes(
     if texts is None:
         return draft
     old, new = (read_minutes(work, t, names=names, meeting=meeting) for t in texts)
+    if draft.is_template:
+        rows = (
+            conflicts.with_edited_cells(i, old.items, new.items) for i in draft.items
+        )
+        draft = replace(draft, items=tuple(rows))
+        draft = outcomes.describe(draft, note_items.history_of(work, draft))
     items = (conflicts.unless_edited(i, old.items, new.items) for i in draft.items)
     offers = (
         conflicts.unless_approval_edited(each, old.approvals, new.approvals)

@@ -120,9 +120,11 @@ def compare(
     if lists.is_rewritten(body):  # it may state them in ways that are not recognised
         items = [item for item in items if item.is_editable]
     offers = tuple(each for each in new.approvals if each not in olds[-1].approvals)
-    unstated = tuple(_decisions(olds[-1].items) - _decisions(linked))
-    draft = replace(draft, items=tuple(items), approvals=offers, unstated=unstated)
-    draft = outcomes.describe(draft, note_items.history_of(work, draft))
+    draft = replace(draft, items=tuple(items), approvals=offers)
+    history = note_items.history_of(work, draft)
+    gone = _decisions(olds[-1].items) - _decisions(linked)
+    unstated = (n for n in gone if not history.depends_on(history.decisions[n]))
+    draft = outcomes.describe(replace(draft, unstated=tuple(unstated)), history)
     is_different = any(map(_makes_difference, draft.items))
     return draft if is_different else replace(draft, items=())
 
