@@ -140,7 +140,7 @@ def _without_repeats(edit: _Lines, notes: _Lines, base: _Lines) -> _Lines:
 
 def _sentences(lines: _Lines) -> dict[str, int]:
     """Return the key of each sentence's line, except in tables and headings."""
-    found = {}
+    found: dict[str, int] = {}
     for key, line in lines.items():
         if not line.text.startswith(("|", "#")):
             parts = sentences.split(line.text.lstrip("- "))
