@@ -1,5 +1,6 @@
 """`convenor meeting`: minutes from a file of notes, without Slack."""
 
+import html
 import json
 from collections.abc import Iterable, Iterator
 from contextlib import ExitStack
@@ -127,7 +128,14 @@ def import_notes(
             return
         names = _slack_names(db, chair)
         preview = drafts.preview_file(
-            db, system_clock, chair, text=text, names=names, name=file.name, held=number
+            db,
+            system_clock,
+            chair,
+            text=text,
+            names=names,
+            name=file.name,
+            held=number,
+            compose=document.compose,
         )
         if is_preview:
             _show(preview, as_json=as_json)
@@ -287,6 +295,9 @@ def remarks(preview: NotesPreview, *, with_earlier: bool) -> Iterator[str]:
             f"{meeting.ref} already has minutes. These will replace them as a new "
             "version."
         )
+    for each in draft.merged.edited if draft.merged else ():
+        change = "deletion" if each.is_deletion else "edit"
+        yield f"The notes overrule this {change}: {html.unescape(each.line)}"
     yield from _questions(draft)
     if draft.is_attendance_only:
         yield (

@@ -58,6 +58,7 @@ def bind(on: Router) -> None:
     on.action(preview.SAVE, handler=_save)
     on.action(*preview.LINKS, handler=_choose_link)
     on.action(*preview.READINGS, handler=_choose_reading)
+    on.action(preview.KEEP_EDITS, preview.USE_NOTES, handler=_choose_side)
     on.action(preview.DISCARD, preview.KEEP, handler=_discard)
     on.action(notes.FORWARD, handler=_forward)
 
@@ -150,6 +151,7 @@ def _read(
             file_name=file_name,
             held=held,
             part=part,
+            compose=document.compose,
         )
 
     if not text.strip() and isinstance(held, int):
@@ -381,10 +383,31 @@ def _redraw(request: Request, state: NotesState, notes_preview: NotesPreview) ->
     original.reply(preview.preview(notes_preview, at=state.index), instead=True)
 
 
+def _merge_edits(
+    request: Request, ref: DraftItemRef, *, prefers_edits: bool | None = None
+) -> NotesPreview | None:
+    return request.run(
+        drafts.merge_edits,
+        token=ref.token,
+        ticks=preview.read_checkboxes(request.args.body),
+        names=slack_names(request),
+        compose=document.compose,
+        prefers_edits=prefers_edits,
+    )
+
+
+def _choose_side(request: Request) -> None:
+    request, ref = _draft_target(request)
+    prefers_edits = request.action_id == preview.KEEP_EDITS
+    if merged := _merge_edits(request, ref, prefers_edits=prefers_edits):
+        request.reply(preview.preview(merged), instead=True)
+
+
 def _save(request: Request) -> None:
     request, ref = _draft_target(request)
     ticks = preview.read_checkboxes(request.args.body)
-    if changed := request.run(drafts.recheck, token=ref.token, ticks=ticks):
+    merged = _merge_edits(request, ref)
+    if changed := merged or request.run(drafts.recheck, token=ref.token, ticks=ticks):
         request.reply(preview.preview(changed), instead=True)
         request.reply(notes.RECHECKED)
         return

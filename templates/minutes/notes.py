@@ -1,6 +1,6 @@
 """Modals and short messages for importing meeting notes."""
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from itertools import islice
 from typing import Annotated, Any
@@ -27,7 +27,6 @@ from templates.common.words import count, long_date, series
 from templates.meetings.formatting import bold_title
 from templates.minutes import requests
 from templates.minutes.buttons import UndoMinutesButton
-from templates.minutes.document import to_mrkdwn
 from templates.minutes.live import minutes_button
 from templates.minutes.moves import move_buttons
 from templates.minutes.preview import DraftItemRef
@@ -51,14 +50,12 @@ THREAD_UNREAD = paragraph(
 )
 _EXTENSIONS = ("docx", "pdf", "md", "txt", "eml", "vtt", "csv")
 RECHECKED = paragraph(
-    ":warning: Other minutes have been saved or withdrawn since this preview was made, "
-    "so I've updated it. Please check it and save again."
+    ":warning: Minutes have been saved, edited or withdrawn since this preview was "
+    "made, so I've updated it. Please check it and save again."
 )
 _STATUSES = {"open": "Open", "done": "Done", "cancelled": "Cancelled"}
 _OTHER_DAY = "other"
 _MAX_MEETINGS = 50
-_MAX_QUOTES = 8
-_MAX_QUOTE = 500
 _MAX_UNOWNED = 10
 _MAX_SENTENCES = 100  # the most that Slack shows
 _MAX_TITLE = 300
@@ -253,25 +250,17 @@ def saved(result: ImportedNotes) -> Post:
         for a in unowned[:_MAX_UNOWNED]
     )
     text += _remarks(result)
-    move = move_buttons(result.sig_id, result.record)
-    return Post.of(text, _lost_edits(result), rows, read, undo, move)
-
-
-def _lost_edits(result: ImportedNotes) -> Iterator[str]:
-    if not result.replaced_edits:
-        return
-    yield (
-        f":warning: The notes replaced {count(result.replaced_edits, 'passage')} that "
-        "had been edited. To make a change again, open the minutes and select *Edit*. "
-        "The earlier text is under *Versions*."
-    )
-    for each in result.lost_edits[:_MAX_QUOTES]:
-        label = "_Deleted, now back:_ " if each.is_deletion else ""
-        yield f"> {label}{truncate(to_mrkdwn(each.line.strip()), _MAX_QUOTE)}"
+    return Post.of(text, rows, read, undo, move_buttons(result.sig_id, result.record))
 
 
 def _remarks(result: ImportedNotes) -> str:
     text = ""
+    if result.replaced_edits:
+        passages = count(result.replaced_edits, "passage")
+        text += (
+            f"\n:warning: The notes replaced {passages} that had been edited. The "
+            "earlier text is under *Versions*."
+        )
     for approval in result.approvals[:_MAX_UNOWNED]:
         sign = ":warning: " if approval.obstacle else ""
         text += f"\n{sign}{mrkdwn(approval_outcome(approval))}"

@@ -38,6 +38,7 @@ from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, long_date, series
 from templates.meetings.formatting import bold_title
 from templates.minutes import preview_items
+from templates.minutes.conflicts import question
 from templates.minutes.live import minutes_button
 
 SAVE = "notes_save"
@@ -49,6 +50,8 @@ MEETING = "notes_meeting"
 PAGES = ("notes_previous", "notes_next")
 DISCARD = "notes_discard"
 KEEP = "notes_keep_records"
+KEEP_EDITS = "notes_keep_edits"
+USE_NOTES = "notes_use_notes"
 LINKS = ("notes_link_none", "notes_link_1", "notes_link_2")
 READINGS = tuple(f"notes_reading_{number}" for number in range(5))
 # With these limits the fullest page stays below Slack's 13,000 characters.
@@ -71,7 +74,7 @@ _SOURCES = {
         "actions, send me the recap from Teams, Zoom or Meet, or your own notes."
     ),
 }
-_EDITS_KEPT = " Edits made to the text since will stay, unless the notes change them."
+_EDITS_KEPT = " Edits made to the text since will stay, unless they conflict."
 _DISCARD = Confirm(
     "Discard these notes?",
     "Nothing from them will be saved. This can't be undone.",
@@ -114,8 +117,8 @@ def preview(view: NotesPreview, *, at: int = 0) -> Post:
     subject = "attendance" if draft.is_attendance_only else "minutes"
     head = f"*Check the {subject}.* Nothing has been saved yet."
     change = button("Change", MEETING, _item_ref(view, start))
+    discard = button("Discard", DISCARD, _item_ref(view, 0), confirm=_DISCARD)
     if draft.must_choose:
-        discard = button("Discard", DISCARD, _item_ref(view, 0), confirm=_DISCARD)
         return Post.of(head, section(_question(view), change), _readings(view), discard)
     if draft.is_download and draft.meeting:
         return Post.of(
@@ -123,6 +126,9 @@ def preview(view: NotesPreview, *, at: int = 0) -> Post:
             section("If this file is for another meeting, select *Change*.", change),
             minutes_button(draft.meeting, view.sig_id),
         )
+    if draft.merged and not (draft.merged.is_settled or view.is_locked):
+        meeting = section(next(_meeting(view)), change)
+        return Post.of(head, meeting, question(draft.merged), _sides(view), discard)
     if draft.is_by_hand:
         head = (
             f"*Decisions and actions of M-{draft.meeting}.* Select *Edit an item* to "
@@ -140,7 +146,7 @@ def preview(view: NotesPreview, *, at: int = 0) -> Post:
         "\n".join(_attendance(view)) if draft.has_edited_attendance else None,
         (_question(view), _readings(view)) if draft.readings else None,
         "\n".join(f":warning: {warning}" for warning in _warnings(view)),
-        None if start else (_unread(draft), _approvals(view)),
+        None if start else (_chosen_side(view), _unread(draft), _approvals(view)),
         _items(view, start),
         note(" ".join(_remarks(view, start))),
         _corrections(view, start),
@@ -390,6 +396,27 @@ def _closing_remark(draft: NotesDraft) -> str:
     return (
         "The minutes will include the full text, without any email headers. They also "
         "list the agenda and the actions finished since the last meeting."
+    )
+
+
+def _sides(view: NotesPreview) -> tuple[ButtonElement, ButtonElement]:
+    return (
+        button("Keep the edits", KEEP_EDITS, _item_ref(view, 0)),
+        button("Use my notes", USE_NOTES, _item_ref(view, 0)),
+    )
+
+
+def _chosen_side(view: NotesPreview) -> Content:
+    merged = view.draft.merged
+    if merged is None or merged.prefers_edits is None:
+        return None
+    keep_edits, use_notes = _sides(view)
+    if merged.prefers_edits:
+        return section(
+            "Where your notes conflict with edits, the edits stay.", use_notes
+        )
+    return section(
+        "Where your notes conflict with edits, your notes apply.", keep_edits
     )
 
 

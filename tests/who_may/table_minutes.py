@@ -185,6 +185,9 @@ RULES: Table = {
     "minutes.notes.drafts.choose_link": (
         requires(WRITE, arguments=draft_args(index=0, number=None)),
     ),
+    "minutes.notes.drafts.merge_edits": (
+        requires(WRITE, arguments=draft_args(ticks={}, names={}, compose=compose)),
+    ),
     "minutes.notes.drafts.recheck": (requires(WRITE, arguments=draft_args(ticks={})),),
     "minutes.notes.drafts.link_choices": (
         requires(

@@ -1,16 +1,14 @@
 """Point out the rows of a preview that may come from an outdated copy."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.domain.actions import ActionStatus
 from bot.domain.actions.statements import Statement, first_version, in_force
 from bot.domain.meetings import DecisionStatus
-from bot.domain.minutes.approvals import Approval
-from bot.domain.minutes.drafts import ITEM_FIELDS, NotesDraft, NotesItem
+from bot.domain.minutes.drafts import NotesItem
 from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import ItemValues
-from bot.domain.minutes.merging import Items
 
 _OUTDATED = (
     "The later minutes of M-{} say something else, which would then apply, so I've "
@@ -28,7 +26,6 @@ _REPEATED = (
     "{} has the same wording, so this may be left over. Tick it if the meeting really "
     "decided it again."
 )
-_EDITED = "This would undo an edit to the minutes, so I've left it unticked."
 
 
 def with_conflict(item: NotesItem, history: History) -> NotesItem:
@@ -52,119 +49,6 @@ def with_conflict(item: NotesItem, history: History) -> NotesItem:
     item = _unless_corrected(item, listed, history)
     is_old = not item.is_conflict and _reverts_change(item, older)
     return _unticked(item, _FROM_OLDER_FILE) if is_old else item
-
-
-def unless_edited(
-    item: NotesItem, original: Sequence[NotesItem], edited: Sequence[NotesItem]
-) -> NotesItem:
-    """Untick an item that would reverse what an edit has done to a record.
-
-    The other items are those of the earlier notes, before and after they were edited.
-    """
-    before = [each for each in original if _states(each, item)]
-    after = [each for each in edited if _states(each, item)]
-    if not item.is_editable:
-        is_undoing = bool(after) and not before
-    elif not item.numbers:
-        is_undoing = _is_among(item, original) and not _is_among(item, edited)
-    elif item.current is None:
-        is_undoing = bool(before) and not after
-    else:
-        is_undoing = _is_among(item, before) and not item.is_unchanged
-    return _unticked(item, _EDITED) if is_undoing else item
-
-
-def with_edited_cells(
-    item: NotesItem, original: Sequence[NotesItem], edited: Sequence[NotesItem]
-) -> NotesItem:
-    """Keep the saved edits to the cells of a template's row that are still the same.
-
-    An untouched row has no statement, which is where other rows keep their edits.
-    """
-    untouched = NotesItem(kind=item.kind, text="")
-    before = next((each for each in original if _states(each, item)), untouched)
-    after = next((each for each in edited if _states(each, item)), untouched)
-    rows = (e for e in edited if not e.is_decision and e.numbers == item.numbers)
-    is_saved = all(each.is_unchanged for each in rows)
-    if not (item.prefilled and is_saved) or _is_among(item, [before]):
-        return item
-    for name in ITEM_FIELDS:
-        old = getattr(before.cells, name)
-        if getattr(item.cells, name) == old != getattr(after.cells, name):
-            item = replace(item, **{name: getattr(after, name)})
-    if item.status is before.status and item.status is not after.status:
-        item = replace(
-            item,
-            is_done=after.is_done,
-            is_cancelled=after.is_cancelled,
-            closed_for=after.closed_for,
-            cancelled_for=after.cancelled_for,
-            read_status=item.status,
-        )
-    return item
-
-
-def undoes_edit(item: NotesItem) -> bool:
-    """Whether ``unless_edited`` has unticked an item."""
-    return item.warning == _EDITED
-
-
-def only_in(
-    items: Sequence[NotesItem], others: Sequence[NotesItem]
-) -> Iterator[NotesItem]:
-    """Yield the items of one text, saved or not, that another text doesn't have."""
-    for item in items:
-        is_shared = _is_among(item, others) or any(_states(e, item) for e in others)
-        if item.is_editable and (item.numbers or item.selected) and not is_shared:
-            yield item
-
-
-def items_to_merge(draft: NotesDraft) -> Items:
-    """Return what a preview's ticks mean for the lines of edited minutes."""
-    wordings: dict[str, str] = {}
-    for item in (*draft.items, *draft.added_by_edit, *draft.removed_by_edit):
-        for values in filter(None, (item.cells, item.current)):
-            wordings.setdefault(values.text, _identity(item))
-    doubted = (item for item in draft.items if item.is_editable and item.is_conflict)
-    # An unticked item keeps the edit, unless that has only reworded a decision.
-    disputed = (i for i in doubted if i.selected or (i.is_decision and i.current))
-    dropped = (item for item in draft.items if item.selected and not item.is_editable)
-    declined = (item for item in draft.items if undoes_edit(item) and not item.selected)
-    removed = frozenset(map(_identity, draft.removed_by_edit))
-    added = frozenset(map(_identity, draft.added_by_edit))
-    return Items(
-        wordings=wordings,
-        disputed=frozenset(map(_identity, disputed)),
-        removed=removed,
-        declined=removed.intersection(map(_identity, declined)),
-        added=added,
-        dropped=added.intersection(map(_identity, dropped)),
-    )
-
-
-def _identity(item: NotesItem) -> str:
-    return item.link if item.records else item.cells.text
-
-
-def unless_approval_edited(
-    approval: Approval, original: Sequence[Approval], edited: Sequence[Approval]
-) -> Approval:
-    """Untick an approval, or its reversal, that an edit has taken out of the notes."""
-    is_undoing = approval in original and approval not in edited
-    return replace(approval, selected=False) if is_undoing else approval
-
-
-def _is_among(item: NotesItem, items: Sequence[NotesItem]) -> bool:
-    return any(each.is_editable and _cells(each) == _cells(item) for each in items)
-
-
-def _cells(item: NotesItem) -> tuple[object, ...]:
-    return item.cells, item.status, item.closed_for
-
-
-def _states(other: NotesItem, item: NotesItem) -> bool:
-    is_same_kind = other.is_editable and other.is_decision == item.is_decision
-    return is_same_kind and bool({*other.numbers} & {*item.numbers})
 
 
 def unless_repeated(item: NotesItem, history: History) -> NotesItem:

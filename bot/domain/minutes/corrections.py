@@ -144,6 +144,23 @@ def link_edited_decisions(
     return items
 
 
+def as_correction(item: NotesItem, before: Sequence[NotesItem]) -> NotesItem:
+    """Mark the cells of a stored action's row that an edit has changed."""
+    rows = (each for each in before if not each.is_decision)
+    old = next((each for each in rows if {*each.records} & {*item.records}), None)
+    if old is None or item.is_decision or not item.read:
+        return item
+    values = {
+        name: getattr(item.cells, name)
+        for name in ITEM_FIELDS
+        if getattr(item.cells, name) != getattr(old.cells, name)
+    }
+    corrected = [*values]
+    if (item.status, item.closed_for) != (old.status, old.closed_for):
+        corrected.append("status")
+    return replace(item, **values, corrected=tuple(corrected), is_linked_by_hand=True)
+
+
 def _has_minutes(meeting: Meeting | None) -> bool:
     return meeting is not None and meeting.minutes_status is not MinutesStatus.NONE
 

@@ -271,6 +271,26 @@ class Reading:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class MergedEdits:
+    """Notes merged with the edits in a revision of the minutes.
+
+    ``edited`` and ``sent`` are the two sides' lines that conflict. The notes' lines
+    apply unless the user ``prefers_edits``, which is None until they have answered.
+    """
+
+    revision: int
+    body: str
+    edited: tuple[LostEdit, ...]
+    sent: tuple[LostEdit, ...]
+    prefers_edits: bool | None
+
+    @property
+    def is_settled(self) -> bool:
+        """Whether no conflict awaits an answer."""
+        return self.prefers_edits is not None or not self.edited
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class NotesDraft:
     """The result of parsing one text, with the edits made in the preview.
 
@@ -289,8 +309,8 @@ class NotesDraft:
     ``edit_of`` is the revision of the minutes that the items come from: from an edit to
     its text, or from its lists if ``is_by_hand``. ``unstated`` are other meetings'
     decisions that the edit has removed. ``is_download`` means that the text is the
-    meeting's own minutes, which can't be saved as notes. ``added_by_edit`` and
-    ``removed_by_edit`` are about the minutes that these notes correct.
+    meeting's own minutes, which can't be saved as notes. If the minutes have been
+    edited, the items come from the ``merged`` text.
     """
 
     token: str
@@ -324,8 +344,7 @@ class NotesDraft:
     approvals: tuple[Approval, ...] = ()
     unread: tuple[str, ...] = ()
     has_old_table: bool = False
-    added_by_edit: tuple[NotesItem, ...] = ()
-    removed_by_edit: tuple[NotesItem, ...] = ()
+    merged: MergedEdits | None = None
 
     @property
     def is_attendance_only(self) -> bool:
@@ -413,8 +432,8 @@ class ImportedNotes:
     """What saving a draft changed.
 
     ``is_posted`` means that the minutes were circulated, and ``is_held_back`` that they
-    differ from their records. ``replaced_edits`` counts the ``lost_edits``, which the
-    notes have overruled.
+    differ from their records. ``replaced_edits`` counts the edited passages that the
+    notes changed too.
     """
 
     sig_id: int
@@ -427,7 +446,6 @@ class ImportedNotes:
     is_attendance_only: bool = False
     is_held_back: bool = False
     replaced_edits: int = 0
-    lost_edits: tuple[LostEdit, ...] = ()
     cancelled: int = 0
     withdrawn: int = 0
     reopened: int = 0

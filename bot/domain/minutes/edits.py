@@ -74,27 +74,29 @@ def with_edits(
     composed: str,
     versions: Sequence[MinutesVersion],
     items: Items | None = None,
-    recorded: str = "",
+    *,
+    prefers_edits: bool = False,
 ) -> EditedNotes:
-    """Carry edits over to newly composed minutes, except where those changed too.
-
-    The notes from Slack have their edits already. ``recorded`` is generated from the
-    records before the notes changed them.
-    """
+    """Carry edits over to newly composed minutes, which by default win any conflict."""
     texts = edited_text(versions)
     if texts is None:
         return EditedNotes(composed)
-    parts = (_split_slack_notes(each) for each in (*texts, composed))
-    (original, _), (edited, _), (text, from_slack) = parts
+    original, edited, text = (_split_slack_notes(e)[0] for e in (*texts, composed))
     if attendance_of(edited) != attendance_of(original):  # the record has followed
-        original = with_attendance_of(original, recorded)
-    merged = merge_edits(original, edited, text, items or Items())
-    body = merged.body
-    if from_slack:
-        body = join([body, lists.SLACK_NOTES, from_slack])
-    if not lists.is_rewritten(texts[1]):
-        body = lists.with_lists_of(body, composed)
-    return merged._replace(body=normalise_spacing(body))
+        original = with_attendance_of(original, text)
+    losing, winning = (text, edited) if prefers_edits else (edited, text)
+    merged = merge_edits(original, losing, winning, items or Items())
+    return merged._replace(body=with_records_of(merged.body, composed, texts[1]))
+
+
+def with_records_of(body: str, composed: str, edited: str) -> str:
+    """Add the composed notes from Slack and lists, if the ``edited`` text has lists."""
+    text, _ = _split_slack_notes(body)
+    if from_slack := _split_slack_notes(composed)[1]:
+        text = join([text, lists.SLACK_NOTES, from_slack])
+    if not lists.is_rewritten(edited):
+        text = lists.with_lists_of(text, composed)
+    return normalise_spacing(text)
 
 
 def slack_notes(body: str, versions: Sequence[MinutesVersion]) -> str | None:
@@ -162,6 +164,15 @@ def with_attendance_of(body: str, source: str) -> str:
     """Return minutes with the attendance section of another text."""
     section = attendance_of(source)
     return _ATTENDANCE.sub(lambda _: section, body, count=1) if section else body
+
+
+def with_new_attendance(body: str, *, before: str, after: str) -> str:
+    """Update the generated attendance, keeping what people have added to it."""
+    old, new = (attendance_of(each).split("\n") for each in (before, after))
+    if old == new:
+        return body
+    own = [line for line in attendance_of(body).split("\n") if line not in old + new]
+    return with_attendance_of(body, f"\n{join([attendance_of(after), *own])}\n")
 
 
 def notes_section(body: str) -> str:

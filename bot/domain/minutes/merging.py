@@ -41,20 +41,16 @@ class _Step(IntEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Items:
-    """The decisions and actions of a preview, whose lines follow its ticks.
+    """The decisions and actions in the texts, by which their lines are recognised.
 
-    ``wordings`` maps the wordings that an item has had to its identity. The notes
-    overrule any edit to ``disputed`` items. An edit has ``removed`` some items, of
-    which the ``declined`` ones stay out. It has ``added`` others, of which the
-    ``dropped`` ones are taken back.
+    ``wordings`` maps the wordings that an item has had to its identity. The edit has
+    ``removed`` and ``added`` some. Both sides have reworded the ``disputed`` ones.
     """
 
     wordings: Mapping[str, str] = field(default_factory=dict)
     disputed: frozenset[str] = frozenset()
     removed: frozenset[str] = frozenset()
-    declined: frozenset[str] = frozenset()
     added: frozenset[str] = frozenset()
-    dropped: frozenset[str] = frozenset()
 
 
 class LostEdit(NamedTuple):
@@ -156,7 +152,7 @@ class _Merge:
     items: Items
 
     def result(self) -> EditedNotes:
-        overruled = set(self._overruled_rewrites())
+        overruled = {*self._overruled_rewrites(), *self._overruled_moves()}
         texts = {}
         lost = []
         for key in self._order():
@@ -168,7 +164,7 @@ class _Merge:
             if texts[key] != wanted and edited:
                 lost.append(LostEdit(edited))
             elif texts[key] != wanted and key not in overruled:
-                lost.append(LostEdit(new, is_deletion=True))
+                lost.append(LostEdit(old, is_deletion=True))
         lost += self._deletions_in_new_lines()
         return EditedNotes(self._joined(texts), tuple(lost))
 
@@ -179,16 +175,16 @@ class _Merge:
     def _line(self, key: int) -> tuple[str, str]:
         """Return an edited line as the edit would have it, and as it will be."""
         old, edited, new = self._versions(key)
-        if self._is_undone(key):
-            return edited, new
         if new == old or (not new and self.edit[key].items & self.items.added):
             return edited, edited
-        wanted, merged = _merge_line(old, edited, new)
-        if not (old and new and self.base[key].items & self.items.removed):
-            return wanted, merged
-        if self.notes[key].items - self.base[key].items:  # the edit wasn't about these
+        if not (old and edited and new):
             return edited, new
-        return wanted, wanted if self.base[key].items & self.items.declined else merged
+        before = self.base[key].items
+        # The mark of a withdrawn decision must not pass to the one in its place.
+        is_replaced = before & self.items.removed and self.notes[key].items - before
+        if is_replaced or before & self.items.disputed:
+            return edited, new
+        return _merge_line(old, edited, new)
 
     def _deletions_in_new_lines(self) -> Iterator[LostEdit]:
         """Yield what the edit has deleted, and the notes have moved to another line."""
@@ -199,16 +195,16 @@ class _Merge:
             if is_deleted and in_notes.get(sentence, key) != key:
                 yield LostEdit(sentence, is_deletion=True)
 
-    def _is_undone(self, key: int) -> bool:
-        """Whether the ticks in the preview reverse any edit to a line."""
-        if key in self.notes:
-            return bool(self.notes[key].items & self.items.disputed)
-        line = self.edit[key]
-        return bool(line.items & self.items.dropped) and _is_one_sentence(line)
-
     def _is_untouched(self, key: int) -> bool:
-        is_same = key in self.notes and self.notes[key].text == self.base[key].text
-        return is_same and not self._is_undone(key)
+        return key in self.notes and self.notes[key].text == self.base[key].text
+
+    def _overruled_moves(self) -> Iterator[int]:
+        """Yield both lines of each moved sentence that the notes no longer have."""
+        in_edit = _sentences(self.edit)
+        in_notes = _sentences(self.notes)
+        for sentence, key in _sentences(self.base).items():
+            if in_edit.get(sentence, key) != key and sentence not in in_notes:
+                yield from (key, in_edit[sentence])
 
     def _overruled_rewrites(self) -> Iterator[int]:
         """Yield the old and new lines of rewritten passages that the notes change.
@@ -264,8 +260,6 @@ class _Merge:
 
 def _merge_line(old: str, edited: str, new: str) -> tuple[str, str]:
     """Return a line with both sides' changes: as the edit and the notes want it."""
-    if not (old and edited and new):
-        return edited, new
     before, after = (_read("\n".join(sentences.split(e)), {}) for e in (old, new))
     remaining = counterparts(before, after).values()
     gone = (each.text for at, each in enumerate(before) if at not in remaining)

@@ -16,7 +16,6 @@ from bot.domain.actions.statements import (
     sources_of,
 )
 from bot.domain.minutes import scope
-from bot.domain.minutes.conflicts import unless_edited
 from bot.domain.minutes.corrections import action_values
 from bot.domain.minutes.drafts import ITEM_FIELDS, NotesDraft, NotesItem
 from bot.domain.minutes.history import History
@@ -218,12 +217,11 @@ def describe(draft: NotesDraft, history: History) -> NotesDraft:
         if not item.is_omitted
     ]
     offered = {i.numbers: i.selected for i in draft.items if i.is_omitted}
-    for omitted in list(_omitted(items, history)):
-        item = unless_edited(omitted, (), draft.added_by_edit)
-        if item.numbers in offered:
-            items.append(replace(item, selected=offered[item.numbers]))
-        elif draft.text:
-            items.append(item)
+    items += [
+        replace(item, selected=offered.get(item.numbers, True))
+        for item in _omitted(items, history)
+        if draft.text or item.numbers in offered
+    ]
     contradicted = tuple(
         number
         for item in items

@@ -121,6 +121,12 @@ def test_rows_that_both_have_added_stay_in_the_table():
             "Present: Jo, Anna, Piet, Clara",
             id="added in two places",
         ),
+        pytest.param(
+            text(f"{PILOT} {COSTS}", VENUE),
+            text(PILOT, f"{VENUE} {COSTS}"),
+            text(f"{PILOT} Costs rose.", VENUE),
+            id="sentence moved",
+        ),
     ],
 )
 def test_notes_overrule_an_edit_that_they_contradict(original, edited, notes):

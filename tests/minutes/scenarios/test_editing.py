@@ -139,3 +139,18 @@ def test_edited_attendance_is_saved_and_restored(group):
 
     assert "Circulate" in text_of(group.wait_for(group.chair, "Restored as version 4"))
     assert group.meeting().attendance.present == first
+
+
+def test_conflict_with_corrected_notes_is_answered_in_one_press(group):
+    edit_notes(group, lambda text: text.replace("Fees", "Dues"))
+    chair = group.chair
+    question = group.paste(NOTES.replace("Fees", "Costs").replace("250", "300"))
+    assert "Which version should apply" in text_of(question)
+
+    chair.press(question, "Use my notes")
+    chair.press(group.wait_for(chair, "your notes apply"), "Keep the edits")
+    chair.press(group.wait_for(chair, "the edits stay"), "Save and post minutes")
+
+    group.wait_for(chair, "1 updated")
+    assert "Dues" in group.minutes()[-1].body
+    assert group.minutes()[-1].body.count("300 euros") == 2

@@ -231,15 +231,15 @@ def test_edited_approval_outlasts_corrected_notes(group, sent, edited):
     assert (result.is_posted, states(group)) == (True, before)
 
 
-def test_approval_that_contradicts_a_kept_edit_is_asked_about(group):
+def test_approval_that_an_edit_has_refused_is_not_offered(group):
     notes = marked(group)
     group.save(2, notes)
     group.confirm(group.edit(2, MARKED, "| No |"))
 
     result = group.confirm(group.preview(2, f"{notes}\n\nWe met."), {10_000: True})
 
-    assert result.is_held_back
-    assert "Take back the approval of M-1" in shown(group.changes(2))
+    assert result.is_posted
+    assert (group.record(1).approval, group.changes(2)) == (None, None)
 
 
 def test_withdrawing_the_adoption_from_the_list_takes_it_back(group):

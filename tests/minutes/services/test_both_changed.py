@@ -84,7 +84,11 @@ def test_lines_keep_their_own_changes(database, seed):
         save(group, view)
 
     view = group.preview(1, texts[2])
-    result = save(group, view)
+    is_asked = view.draft.merged and not view.draft.merged.is_settled
+    prefers_edits = chance.random() < 0.5
+    if is_asked:
+        view = group.merge_edits(view, prefers_edits=prefers_edits)
+    save(group, view)
 
     text = edits.written_text(group.record(1).newest.body)
     print(*texts, text, sep="\n-----\n")  # noqa: T201 - shown on failure
@@ -97,12 +101,13 @@ def test_lines_keep_their_own_changes(database, seed):
             for each in (original, edited, resent)
         )
         assert len(printed) <= 1, "doubled"
+        if is_asked and ":" not in form:  # a remark may have been rewritten
+            continue
         if ours in (old, theirs):
             assert printed == theirs, "correction lost"
-        elif theirs == old and (":" in form or not result.replaced_edits):
+        elif theirs == old:
             assert printed == ours, "edit lost"
-    differing = {each for each in lines if ":" in each} ^ set(recorded(group))
-    for line in differing:
-        assert line.startswith("Decision"), "not as recorded"
-        assert group.misquotes(1), "not marked"
-    assert not result.is_held_back, "asked again"
+        elif not (ours and theirs):
+            assert printed == (ours if prefers_edits else theirs), "not as answered"
+    assert {each for each in lines if ":" in each} == set(recorded(group))
+    assert group.changes(1) is None

@@ -5,8 +5,16 @@ from itertools import permutations
 
 import pytest
 
-from support.meetings.listed_minutes import FRENCH, GREEN, NOTES, ROOM, body, refs
-from support.meetings.monthly_minutes import after_first_minutes, owner_of
+from support.meetings.listed_minutes import (
+    FRENCH,
+    GREEN,
+    NOTES,
+    ROOM,
+    SLIDES,
+    body,
+    refs,
+)
+from support.meetings.monthly_minutes import after_first_minutes, owner_of, table
 
 CELLS = {
     "owner": ("room | Tallinn Health Cluster", "room | Piet Sousa"),
@@ -50,25 +58,89 @@ def test_cells_of_a_templates_row_both_apply(group, edited, resent, is_put_back)
         assert not (group.changes(2) and group.changes(2).draft.has_proposals)
 
 
-def test_unticked_cell_of_a_templates_row_stays_unsaved(group):
-    group.after(2)
-    file = group.template(2)
-    group.save(2, file)
-    group.confirm(group.edit(2, *CELLS["due"]), {0: False})
-
-    group.save(2, file.replace(*CELLS["owner"]))
-
-    assert changed_cells(group) == {"owner"}
+def resend(group, number, text, *, prefers_edits):
+    view = group.preview(number, text)
+    assert not view.draft.merged.is_settled
+    return group.confirm(group.merge_edits(view, prefers_edits=prefers_edits))
 
 
-def test_deleted_action_stays_deleted_while_it_is_unticked(group):
+@pytest.mark.parametrize("prefers_edits", [False, True])
+def test_answer_about_a_deleted_action_lasts(group, prefers_edits):
     group.confirm(group.edit(1, ROOM, ""))
+    notes = "We met.\n\n" + NOTES.replace("1 June", "9 June")
 
-    for _ in range(2):
-        group.save(1, NOTES.replace("1 June", "9 June"))
+    resend(group, 1, notes, prefers_edits=prefers_edits)
+    group.save(1, notes)
 
-        assert group.statuses() == ["cancelled"]
-        assert "book a room" not in body(group)
+    assert group.statuses() == ["cancelled" if prefers_edits else "open"]
+    assert ("book a room" in body(group)) != prefers_edits
+
+
+@pytest.mark.parametrize("prefers_edits", [False, True])
+def test_withdrawn_decision_in_other_words_is_asked_about(group, prefers_edits):
+    group.withdraw_decision(1, 1)
+
+    resend(group, 1, NOTES.replace("green", "greenish"), prefers_edits=prefers_edits)
+
+    assert len(group.record(1).decisions) == (1 if prefers_edits else 2)
+    assert ("withdrawn" in body(group)) == prefers_edits
+
+
+@pytest.mark.parametrize("prefers_edits", [False, True])
+def test_attendance_follows_the_answer(group, prefers_edits):
+    group.confirm(group.edit(1, "Anna Tamm\n", "Piet Sousa\n"))
+    notes = NOTES.replace("Anna Tamm\n", "Tallinn Health Cluster\n")
+
+    resend(group, 1, notes, prefers_edits=prefers_edits)
+
+    cluster = f"{'Lisbon' if prefers_edits else 'Tallinn'} Health Cluster"
+    assert group.record(1).present.clusters == (cluster,)
+    assert f"## Present\n\n- {cluster}\n\n## " in body(group)
+
+
+def test_owner_follows_a_line_that_has_become_a_row(group):
+    group.confirm(group.edit(1, "Anna Tamm to", "Piet Sousa to"))
+    row = table("1 | Book a room | Anna Tamm | 1 June 2027 | Open")
+
+    resend(group, 1, NOTES.replace(ROOM, row), prefers_edits=False)
+
+    assert changed_cells(group) == set()
+
+
+@pytest.mark.parametrize("owners", list(permutations(["All clusters", "Piet Sousa"])))
+def test_new_date_keeps_an_edit_to_or_from_all_clusters(group, owners):
+    notes = f"Action: {owners[0]} to name two speakers by 1 July 2027"
+    group.save(2, notes)
+    group.confirm(group.edit(2, *owners))
+    before = group.statuses()
+
+    group.save(2, notes.replace("1 July", "9 July"))
+
+    assert group.statuses() == before
+    assert {a.due_on.day for a in group.actions()[1:] if a.is_open} == {9}
+
+
+def test_edit_made_since_the_preview_is_merged_with_what_was_typed(group):
+    view = group.preview(1, f"We met.\n\n{NOTES}")
+    view = group.edit_item(view, 2, due="2027-06-09")
+    view = group.edit_item(view, 9, kind="decision", text="We go French")
+    assert group.merge_edits(view) is None
+    group.confirm(group.edit(1, "green", "blue"))
+
+    group.confirm(view)
+
+    texts = [each.decision.text for each in group.record(1).decisions]
+    assert texts == ["The logo is blue", "We buy a van", "We go French"]
+    assert changed_cells(group) == {"due"}
+
+
+def test_added_action_stays_after_a_change_in_the_preview(group):
+    group.confirm(group.edit(1, ROOM, f"{ROOM}\n\n{SLIDES}"))
+    view = group.edit_item(group.preview(1, NOTES), 2, due="2027-06-09")
+
+    group.confirm(view)
+
+    assert group.statuses() == ["open", "open"]
 
 
 def test_decision_written_over_a_remark_outlasts_its_deletion(group):

@@ -15,7 +15,6 @@ from bot.services.actions import commands as actions
 from bot.services.meetings import attendance
 from bot.services.minutes import commands as minutes
 from templates.minutes import document, moves, printing
-from templates.minutes.notes import saved
 
 from support.meetings.listed_minutes import (
     FRENCH,
@@ -49,10 +48,6 @@ def group(database):
 def approve(group, number=1):
     revision = group.record(number).revision
     return group.do(minutes.approve, number=number, revision=revision)
-
-
-def confirmation(result):
-    return str([block.to_dict() for block in saved(result).blocks])
 
 
 def apply_edit(group, old, new):
@@ -142,13 +137,14 @@ def test_applied_edit_outlasts_corrected_notes(group, old, new):
 
 
 @pytest.mark.parametrize(("old", "new"), EDITS)
-def test_corrected_notes_are_not_posted_with_an_unanswered_edit(group, old, new):
+def test_corrected_notes_offer_an_unanswered_edit_too(group, old, new):
+    before = lists.lines_of(body(group))
     group.edit(1, old, new)
 
     result = group.confirm(group.preview(1, f"We met online.\n\n{NOTES}"))
 
-    assert (result.is_posted, result.is_held_back) == (False, True)
-    assert group.confirm(group.changes(1)).is_posted
+    assert (result.is_posted, group.changes(1)) == (True, None)
+    assert lists.lines_of(body(group)) != before
 
 
 @pytest.mark.parametrize(("old", "new"), EDITS)
@@ -509,16 +505,6 @@ def test_corrected_notes_keep_the_own_list_of_rewritten_minutes(group):
     assert body(group) == text.replace("green", "blue")
 
 
-def test_action_that_is_saved_again_gets_its_line_back(group):
-    apply_edit(group, ROOM, SLIDES)
-    view = group.preview(1, f"We met.\n\n{NOTES}")
-    index = [item.link for item in view.draft.items].index("A-1")
-
-    assert group.confirm(view, {index: True}).is_posted
-    assert re.findall("Action: .*2027", body(group)) == [ROOM, SLIDES]
-    assert group.changes(1) is None
-
-
 @pytest.mark.parametrize("is_in_notes", [False, True])
 def test_edited_attendance_is_recorded_after_a_preview(group, is_in_notes):
     first = group.record(1).present.clusters
@@ -566,8 +552,7 @@ def test_replaced_line_is_never_spliced_with_the_notes_change(group, answer):
 
     group.save(1, NOTES.replace(ROOM, resent))
 
-    expected = [other] if answer == "saved" else [resent, other]
-    assert re.findall("Action: .*2027", body(group)) == expected
+    assert re.findall("Action: .*2027", body(group)) == [resent, other]
 
 
 @pytest.mark.parametrize("listed", ["{0}\n{1}", "{1}\n{0}"])
@@ -581,24 +566,12 @@ def test_edited_attendance_list_has_each_cluster_once_after_new_notes(group, lis
     assert (result.is_posted, result.replaced_edits) == (True, 0)
 
 
-def test_ticking_both_sides_of_a_replacement_undoes_the_edit(group):
-    apply_edit(group, f"van\n\n{ROOM}", f"van\n\nWe talked.\n\n{SLIDES}")
-    view = group.preview(1, f"We met.\n\n{NOTES}")
-
-    result = group.confirm(view, dict.fromkeys(range(len(view.draft.items)), True))
-
-    assert (result.is_posted, group.changes(1)) == (True, None)
-    assert group.statuses() == ["open", "cancelled"]
-    assert SLIDES not in body(group)
-    assert "We talked." in body(group)
-
-
 def test_line_comes_back_in_its_place(group):
     group.save(2, f"It was cold.\n{SLIDES}")
     other = "Action: Anna Tamm to call the mayor by 2 June 2027"
     group.confirm(group.edit(2, f"cold.  \n{SLIDES}", f"warm.  \n{other}"))
 
-    group.save(2, f"It was cold.\n{SLIDES.replace('2 June', '9 June')}", {0: True})
+    group.save(2, f"It was cold.\n{SLIDES.replace('2 June', '9 June')}")
 
     assert re.findall("warm|slides by|mayor by", body(group, 2)) == [
         *("warm", "slides by", "mayor by")
@@ -615,18 +588,7 @@ def test_change_unticked_in_corrected_notes_is_marked_and_settled(group, is_edit
     group.confirm(view, {index: False})
 
     assert "9 June 2027 (recorded as A-1, without this change)" in body(group)
-    asked = group.changes(1).draft.items if is_edited else ()
-    assert "A-1" not in [item.link for item in asked]
-
-
-def test_taking_back_an_added_item_keeps_the_rest_of_its_line(group):
-    apply_edit(group, ROOM, f"{ROOM}\n\n{SLIDES}. The projector is broken.")
-    view = group.preview(1, f"We met.\n\n{NOTES}")
-
-    group.confirm(view, dict.fromkeys(range(len(view.draft.items)), True))
-
-    assert group.statuses() == ["open", "cancelled"]
-    assert "The projector is broken." in body(group)
+    assert group.changes(1) is None
 
 
 @pytest.mark.parametrize("is_mark", [False, True])
@@ -683,15 +645,6 @@ def test_actions_that_both_have_written_over_one_line_both_stay(group):
     assert re.findall("Action: .*2027", body(group)) == [mayor, slides]
 
 
-def test_warning_about_an_added_action_outlasts_a_change_in_the_preview(group):
-    apply_edit(group, ROOM, f"{ROOM}\n\n{SLIDES}")
-    view = group.preview(1, f"We met.\n\n{NOTES}")
-
-    view = group.edit_item(view, 2, due="2027-06-09")
-
-    assert "would undo an edit" in shown(view)
-
-
 def test_unanswered_action_is_not_taken_for_a_similar_one_in_the_notes(group):
     group.edit(1, ROOM, f"{ROOM}\n\n{SLIDES}")
     mayor = SLIDES.replace("send the slides", "call the mayor")
@@ -704,21 +657,22 @@ def test_unanswered_action_is_not_taken_for_a_similar_one_in_the_notes(group):
 def test_notes_correct_a_decision_that_an_edit_has_added(group):
     apply_edit(group, GREEN, f"{GREEN}\nDecision: We print 10 posters")
 
-    result = group.confirm(group.preview(1, f"{NOTES}\nDecision: We print 16 posters"))
+    preview = group.save(1, f"{NOTES}\nDecision: We print 16 posters")
 
     assert group.decisions()[2:] == [(1, "We print 16 posters")]
     assert "10 posters" not in body(group)
-    assert "> Decision: We print 10 posters" in confirmation(result)
+    assert "> Decision: We print 10 posters" in preview
 
 
-def test_confirmation_quotes_a_deleted_line_that_is_back(group):
+def test_question_quotes_a_deleted_line_and_its_new_version(group):
     group.save(2, "We met.\n\nThe R&D budget was discussed at length.")
     group.edit(2, "The R&amp;D budget was discussed at length.", "")
 
     view = group.preview(2, "We met.\n\nThe R&D budget was discussed in brief.")
 
-    quote = "> _Deleted, now back:_ The R&amp;D budget was discussed in brief."
-    assert quote in confirmation(group.confirm(view))
+    assert "> _Deleted:_ The R&amp;D budget was discussed at length." in shown(view)
+    assert "> The R&amp;D budget was discussed in brief." in shown(view)
+    assert "Save and post" not in shown(view)
 
 
 def test_move_is_not_offered_for_minutes_with_notes_from_slack(group):

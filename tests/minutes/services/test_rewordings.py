@@ -150,7 +150,7 @@ def test_disputed_decision_is_pointed_out_and_never_mixed(group, text):
 
     preview = group.save(1, JANUARY.replace("450", "475") + table(ROOM))
 
-    assert "may undo a later correction" in preview
+    assert "Which version should apply" in preview
     assert group.misquotes(1) == ["Decision: Raise the fee to EUR 475"]
     assert "Decision: Raise the fee to EUR 475\n" in group.record(1).newest.body
     assert group.decisions() == [(1, text)]

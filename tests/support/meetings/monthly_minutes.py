@@ -59,6 +59,7 @@ class MonthlyGroup:
     def preview(self, number, text, **options):
         if number and self.group.moment < start_of(number):
             self.after(number)
+        options["compose"] = document.compose
         draft = self.do(drafts.parse, text=text, names=NAMES, held=number, **options)
         return self.do(drafts.store, draft=draft)
 
@@ -77,6 +78,10 @@ class MonthlyGroup:
         view = self.preview(number, text)
         self.confirm(view, ticks)
         return shown(view)
+
+    def merge_edits(self, view, **options):
+        options |= {"names": NAMES, "compose": document.compose, "ticks": {}}
+        return self.do(drafts.merge_edits, token=view.draft.token, **options)
 
     def answer(self, view, index, number):
         token = view.draft.token

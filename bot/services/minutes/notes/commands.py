@@ -21,7 +21,7 @@ from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import UserUnitOfWork, command
 from bot.services.meetings.lookup import get_by_number
 from bot.services.minutes import approvals, live
-from bot.services.minutes.notes import drafts, parser, records, revisions
+from bot.services.minutes.notes import drafts, parser, records, resends, revisions
 from bot.services.minutes.notes import items as note_items
 from bot.services.minutes.notes.records import SavedItems
 from bot.services.minutes.notes.revisions import Compose
@@ -54,6 +54,8 @@ def save(
     draft = drafts.load(work, token).with_ticks(ticks or {})
     if draft.is_download:
         raise InvalidTransitionError(OWN_DOWNLOAD.format(number=draft.meeting))
+    if resends.is_outdated(work, draft):
+        draft = resends.merge_again(work, draft, names or {}, compose)
     meeting, is_added = held_meeting(work, draft.meeting or draft.held_on)
     number = meeting.number
     _require_unchanged(work, meeting, draft)
@@ -103,6 +105,7 @@ def _result(
     saved: SavedItems,
     decided: Sequence[Approval],
 ) -> ImportedNotes:
+    merged = draft.merged
     return ImportedNotes(
         sig_id=work.sig.id,
         record=record,
@@ -110,8 +113,7 @@ def _result(
         is_held_back=published.has_unanswered_edits,
         is_attendance_only=draft.is_attendance_only,
         unanswered=sum(bool(item.choices) for item in draft.items),
-        replaced_edits=len(published.lost_edits),
-        lost_edits=published.lost_edits,
+        replaced_edits=len(merged.edited) if merged and not merged.prefers_edits else 0,
         approvals=(*decided, *_overlooked(draft)),
         **saved.counts,
     )

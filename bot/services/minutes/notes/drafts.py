@@ -39,7 +39,8 @@ from bot.services.group.unit_of_work import (
 from bot.services.meetings import reminders as meeting_reminders
 from bot.services.minutes import approvals, statements
 from bot.services.minutes.notes import items as note_items
-from bot.services.minutes.notes import parser, revisions
+from bot.services.minutes.notes import parser, resends, revisions
+from bot.services.minutes.notes.revisions import Compose
 from storage.common.database import lock_globally
 from storage.meetings import records as meeting_rows
 from storage.minutes import drafts as draft_rows
@@ -62,9 +63,15 @@ def parse(
     file_name: str = "",
     held: int | date | None = None,
     part: int | None = None,
+    compose: Compose | None = None,
 ) -> NotesDraft:
-    """Parse a text into a draft. ``held`` is its meeting's number or date, if known."""
+    """Parse a text into a draft. ``held`` is its meeting's number or date, if known.
+
+    Without ``compose``, any edits to the minutes are only merged in when it is saved.
+    """
     draft = parser.read(work, text, names=names, held=held, part=part)
+    if compose:
+        draft = resends.with_edits(work, draft, names, compose)
     offers = (
         replace(each, obstacle=each.obstacle or revisions.obstacle(work, each, names))
         for each in draft.approvals
@@ -131,6 +138,26 @@ def sentences(work: UserUnitOfWork, *, token: str) -> list[str]:
     """Return the sentences of the caller's notes; none if the draft is gone."""
     draft = draft_rows.find(work.session, work.sig.id, work.caller.person.id, token)
     return sentences_of(draft.text) if draft else []
+
+
+@command(Permission.WRITE_MINUTES)
+def merge_edits(
+    work: UserUnitOfWork,
+    *,
+    token: str,
+    ticks: Mapping[int, bool],
+    names: SlackNames,
+    compose: Compose,
+    prefers_edits: bool | None = None,
+) -> NotesPreview | None:
+    """Return a new preview if the user chooses a side, or if there are newer edits."""
+    draft = load(work, token).with_ticks(ticks)
+    if prefers_edits is None and not resends.is_outdated(work, draft):
+        return None
+    draft = resends.merge_again(
+        work, draft, names, compose, prefers_edits=prefers_edits
+    )
+    return _save_and_preview(work, draft)
 
 
 @command(Permission.WRITE_MINUTES)
@@ -375,7 +402,13 @@ def preview_of(work: UnitOfWork, draft: NotesDraft) -> NotesPreview:
 
 @query(Permission.WRITE_MINUTES)
 def preview_file(
-    work: UserUnitOfWork, *, text: str, names: SlackNames, name: str, held: int | None
+    work: UserUnitOfWork,
+    *,
+    text: str,
+    names: SlackNames,
+    name: str,
+    held: int | None,
+    compose: Compose | None = None,
 ) -> NotesPreview:
     """Preview the file ``name``, showing people by name rather than as mentions.
 
@@ -385,6 +418,8 @@ def preview_file(
     if held is not None and not parser.find_meeting(parser.past_meetings(work), held):
         raise NotFoundError(f"M-{held} does not exist or has not taken place yet.")
     draft = replace(parser.read(work, text, names=names, held=held), file_name=name)
+    if compose:
+        draft = resends.with_edits(work, draft, names, compose)
     result = preview_of(work, draft)
     slack_names = {
         key: names[user] for key, user in result.accounts.items() if user in names

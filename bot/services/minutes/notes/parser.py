@@ -14,14 +14,7 @@ from bot.domain.common.personal_data.privacy import REDACTED, PersonIdentifiers
 from bot.domain.common.text import clean_with_tabs
 from bot.domain.group.owners import OwnerIndex
 from bot.domain.meetings import Attendance, Meeting, MinutesStatus
-from bot.domain.minutes import (
-    MinutesVersion,
-    conflicts,
-    corrections,
-    edits,
-    latest_version,
-    outcomes,
-)
+from bot.domain.minutes import MinutesVersion, corrections, edits, latest_version
 from bot.domain.minutes import drafts as minutes_drafts
 from bot.domain.minutes.drafts import (
     DATE_TOLERANCE,
@@ -44,6 +37,7 @@ from bot.domain.minutes.notes import (
 )
 from bot.domain.minutes.notes.parts import split_meetings
 from bot.domain.minutes.notes.template.places import introduction, is_printed
+from bot.domain.minutes.resending import unless_edited
 from bot.domain.minutes.text import join
 from bot.domain.minutes.wordings import WITHDRAWAL_MARK
 from bot.paper_import.erased_names import find_erased
@@ -278,7 +272,7 @@ def _meeting_and_day(
 def _given_saved_minutes(
     work: UnitOfWork, draft: NotesDraft, names: SlackNames, past: Sequence[Meeting]
 ) -> NotesDraft:
-    """Refuse a meeting's own minutes, and untick what would undo an edit to them."""
+    """Refuse a meeting's own minutes, and keep the edits to its notes from Slack."""
     meeting = find_meeting(past, draft.meeting)
     if meeting is None:
         return draft
@@ -286,36 +280,20 @@ def _given_saved_minutes(
         return replace(draft, items=(), approvals=(), is_download=True)
     if meeting.minutes_status is MinutesStatus.NONE:
         return draft
-    texts = _edited_text(work, meeting) if draft.text else None
+    texts = _edited_replies(work, meeting) if draft.text else None
     if texts is None:
         return draft
     old, new = (read_minutes(work, t, names=names, meeting=meeting) for t in texts)
-    if draft.is_template:
-        rows = (
-            conflicts.with_edited_cells(i, old.items, new.items) for i in draft.items
-        )
-        draft = replace(draft, items=tuple(rows))
-        draft = outcomes.describe(draft, note_items.history_of(work, draft))
-    items = (conflicts.unless_edited(i, old.items, new.items) for i in draft.items)
-    offers = (
-        conflicts.unless_approval_edited(each, old.approvals, new.approvals)
-        for each in draft.approvals
-    )
-    return replace(
-        draft,
-        items=tuple(items),
-        approvals=tuple(offers),
-        added_by_edit=tuple(conflicts.only_in(new.items, old.items)),
-        removed_by_edit=tuple(conflicts.only_in(old.items, new.items)),
-    )
+    items = (unless_edited(item, old.items, new.items) for item in draft.items)
+    return replace(draft, items=tuple(items))
 
 
-def _edited_text(work: UnitOfWork, meeting: Meeting) -> tuple[str, str] | None:
-    """Return a meeting's notes as first written, and the minutes as they are now."""
+def _edited_replies(work: UnitOfWork, meeting: Meeting) -> tuple[str, str] | None:
+    """Return the notes from Slack, and the minutes if they come only from those."""
     versions = minutes_rows.versions(work.session, meeting.id)
     latest = latest_version(versions)
     if latest is None or edits.from_notes(versions):
-        return edits.edited_text(versions)
+        return None
     notes = minutes_rows.list_notes(work.session, meeting.id)
     saved = [note.text for note in notes if note.id <= latest.takes_in.note]
     return (join(saved), latest.body) if saved else None

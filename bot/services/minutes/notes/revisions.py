@@ -7,12 +7,12 @@ from functools import partial
 from bot.domain.actions import ActionStatus
 from bot.domain.common.errors import ConvenorError
 from bot.domain.common.permissions import Permission
-from bot.domain.meetings import Meeting
+from bot.domain.meetings import Attendance, Meeting
 from bot.domain.meetings.decisions import DecisionKind
 from bot.domain.minutes import MinutesSource, conflicts, edits, linking, lists, outcomes
 from bot.domain.minutes import rules as minutes_rules
 from bot.domain.minutes.approvals import Approval
-from bot.domain.minutes.corrections import link_edited_decisions
+from bot.domain.minutes.corrections import as_correction, link_edited_decisions
 from bot.domain.minutes.drafts import ITEM_FIELDS, NotesDraft, NotesItem
 from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import (
@@ -28,7 +28,6 @@ from bot.services.minutes import commands as minutes_commands
 from bot.services.minutes.notes import items as note_items
 from bot.services.minutes.notes import parser
 from storage.actions import statements as statement_rows
-from storage.minutes import records as minutes_rows
 
 # Generates the minutes from the meeting's record and the text of the notes.
 Compose = Callable[[MinutesSource, str], str]
@@ -102,7 +101,11 @@ def compare(
     names: SlackNames,
 ) -> NotesDraft:
     """Return a draft with the changes to the records that earlier texts do not make."""
-    draft = _with_attendance(work, record, earlier[-1], body, names)
+    draft = _blank(work, record)
+    stored = record.meeting.attendance
+    attendance = edited_attendance(work, record.meeting, earlier[-1], body, names)
+    if attendance != stored:
+        draft = replace(draft, attendance=attendance, stored_attendance=stored)
     unmarked = edits.marked_records(earlier[-1]) - edits.marked_records(body)
     is_same = {edits.written_text(e) for e in earlier} <= {edits.written_text(body)}
     if is_same and not unmarked:
@@ -129,34 +132,19 @@ def compare(
     return draft if is_different else replace(draft, items=())
 
 
-def _with_attendance(
-    work: UnitOfWork, record: MinutesSource, before: str, after: str, names: SlackNames
-) -> NotesDraft:
-    """Return a draft with the edits to the attendance, in the notes or its section."""
-    stored = attendance = record.meeting.attendance
+def edited_attendance(
+    work: UnitOfWork, meeting: Meeting, before: str, after: str, names: SlackNames
+) -> Attendance:
+    """Return the attendance with a text's changes, in the notes or in its section."""
+    attendance = meeting.attendance
     # Otherwise, a text that has lost its last apology would get the stored ones.
-    meeting = replace(record.meeting, attendance=replace(stored, apologies=()))
+    meeting = replace(meeting, attendance=replace(attendance, apologies=()))
     for part in (edits.written_text, edits.attendance_of):
         texts = part(before), part(after)
         if before != lists.NOTES and texts[0] != texts[1]:
             old, new = (parser.attendance_in(work, t, names, meeting) for t in texts)
             attendance = merge_attendance(attendance, old=old, new=new)
-    draft = _blank(work, record)
-    if attendance == stored:
-        return draft
-    return replace(draft, attendance=attendance, stored_attendance=stored)
-
-
-def declined(work: UnitOfWork, meeting: Meeting, names: SlackNames) -> set[object]:
-    """Return the keys of the edits' changes that were unticked in their previews."""
-    texts = edits.edited_text(minutes_rows.versions(work.session, meeting.id))
-    if texts is None:
-        return set()
-    record = live.load_record(work, meeting)
-    if is_unanswered(work, record, names):
-        return set()
-    original, edited = texts
-    return set(map(change_key, compare(work, record, [original], edited, names).items))
+    return attendance
 
 
 def change_key(item: NotesItem) -> object:
@@ -193,7 +181,7 @@ def _changed_items(
             if all(item.read != each.read for each in before):
                 yield replace(item, selected=item.selected or item.is_conflict)
         elif item not in before:
-            yield _as_correction(item, before)
+            yield as_correction(item, before)
 
 
 def _with_edited_wording(item: NotesItem, record: MinutesSource) -> NotesItem:
@@ -203,23 +191,6 @@ def _with_edited_wording(item: NotesItem, record: MinutesSource) -> NotesItem:
     if item.kind is not NotesItemKind.DECISION or is_fixed:
         return item
     return replace(item, text=item.cells.text)
-
-
-def _as_correction(item: NotesItem, before: Sequence[NotesItem]) -> NotesItem:
-    """Mark the cells of a stored action's row that an edit has changed."""
-    rows = (each for each in before if not each.is_decision)
-    old = next((each for each in rows if {*each.records} & {*item.records}), None)
-    if old is None or item.is_decision or not item.read:
-        return item
-    values = {
-        name: getattr(item.cells, name)
-        for name in ITEM_FIELDS
-        if getattr(item.cells, name) != getattr(old.cells, name)
-    }
-    corrected = [*values]
-    if (item.status, item.closed_for) != (old.status, old.closed_for):
-        corrected.append("status")
-    return replace(item, **values, corrected=tuple(corrected), is_linked_by_hand=True)
 
 
 def _as_written(item: NotesItem) -> NotesItem:

@@ -6,12 +6,11 @@ from typing import NamedTuple
 
 from bot.domain.meetings import Meeting, MinutesStatus
 from bot.domain.minutes import MinutesSource, edits, lists
-from bot.domain.minutes.conflicts import items_to_merge, undoes_edit
 from bot.domain.minutes.drafts import NotesDraft
 from bot.domain.minutes.imports import NotesImport
-from bot.domain.minutes.merging import LostEdit
 from bot.domain.minutes.notes.lines import normalise_spaces
 from bot.domain.minutes.notes.template.filled_in import written_text
+from bot.domain.minutes.resending import AS_EDITED
 from bot.domain.minutes.text import tidy_body
 from bot.domain.minutes.wordings import (
     with_mark,
@@ -23,15 +22,14 @@ from bot.services.group.unit_of_work import UserUnitOfWork
 from bot.services.minutes import commands as minutes_commands
 from bot.services.minutes import live
 from bot.services.minutes.notes import revisions
-from bot.services.minutes.notes.revisions import Compose, change_key
+from bot.services.minutes.notes.revisions import Compose
 
 
 class Published(NamedTuple):
-    """Whether a version was posted, and what became of the edits to earlier ones."""
+    """Whether a version was posted, or awaits the answer to an earlier edit."""
 
     is_posted: bool = False
     has_unanswered_edits: bool = False
-    lost_edits: tuple[LostEdit, ...] = ()
 
 
 class NewVersion:
@@ -53,24 +51,15 @@ class NewVersion:
         if meeting.minutes_status is not MinutesStatus.NONE:
             record = record_to_print(work, meeting.number, is_added=False)
             self._before = self._generate(record)
-        self._declined = set[object]()
-        if draft.text:
-            self._declined = revisions.declined(work, meeting, names)
 
     def publish(self, record: MinutesSource, notes_import: NotesImport) -> Published:
         """Save it with the earlier edits, and post it if the records follow those."""
         draft = self._draft
-        composed = self._composed(record)
-        earlier = record.versions if draft.text else ()
-        text = edits.with_edits(composed, earlier, items_to_merge(draft), self._before)
+        body = self._composed(record)
         is_unanswered = False
-        if text.body != composed:
-            notes_import = replace(notes_import, composed=composed)
-            kept = revisions.compare(
-                self._work, record, [composed], text.body, self._names
-            )
-            new = (i for i in kept.items if change_key(i) not in self._declined)
-            is_unanswered = replace(kept, items=tuple(new)).has_proposals
+        if draft.merged:
+            notes_import = replace(notes_import, composed=body)
+            body = self._merged(draft.merged.body, composed=body)
         elif not (draft.text or draft.edit_of):
             is_unanswered = revisions.is_unanswered(self._work, record, self._names)
         is_draft = record.meeting.minutes_status is MinutesStatus.DRAFT
@@ -78,12 +67,12 @@ class NewVersion:
         is_posted = minutes_commands.publish(
             self._work,
             record,
-            text.body,
+            body,
             reason=self._reason(),
             is_posted=not (stays_draft or is_unanswered),
             notes_import=replace(notes_import, has_unanswered_edits=is_unanswered),
         )
-        return Published(is_posted, is_unanswered, text.lost)
+        return Published(is_posted, is_unanswered)
 
     def _generate(self, record: MinutesSource) -> str:
         return self._compose(replace(record, versions=()), "")
@@ -92,10 +81,9 @@ class NewVersion:
         draft = self._draft
         done = (a for a in record.read_out if a.action.number not in draft.contradicted)
         record = replace(record, read_out=tuple(done))
-        notes = draft.text
-        if draft.is_template:  # never empty, which would keep the earlier text
-            notes = written_text(normalise_spaces(notes), draft.unread) + "\n"
-        body = tidy_body(self._compose(record, notes))
+        body = tidy_body(self._compose(record, printed_notes(draft)))
+        if draft.merged:
+            return body
         if draft.text or record.newest is None:
             return self._with_unsaved_marks(body)
         written = record.newest.body
@@ -103,6 +91,11 @@ class NewVersion:
         if draft.edit_of and not (draft.has_edited_attendance and is_generated):
             body = edits.with_attendance_of(body, written)
         return self._with_changed_records(record, body)
+
+    def _merged(self, previewed: str, composed: str) -> str:
+        body = edits.with_records_of(previewed, composed, edited=previewed)
+        body = edits.with_new_attendance(body, before=self._before, after=composed)
+        return self._with_unsaved_marks(body)
 
     def _with_changed_records(self, record: MinutesSource, body: str) -> str:
         """Update the lists, and reword or mark what the notes say about them."""
@@ -134,7 +127,7 @@ class NewVersion:
             mark = edits.UNSAVED_MARK.format(item.link)
             if item.selected:
                 body = body.replace(mark, "")
-            elif not (item.is_unchanged or undoes_edit(item)):
+            elif not (item.is_unchanged or item.warning == AS_EDITED):
                 wording = html.escape(item.cells.text or item.current.text, quote=False)
                 body = with_mark(body, wording, mark)
         return body
@@ -143,6 +136,13 @@ class NewVersion:
         if self._draft.edit_of:
             return edits.BY_HAND if self._draft.is_by_hand else edits.AFTER_EDIT
         return f"{edits.FROM_NOTES}{self._draft.file_name or 'notes'}"
+
+
+def printed_notes(draft: NotesDraft) -> str:
+    """Return the part of a draft's text that goes into the minutes."""
+    if draft.is_template:  # never empty, which would keep the earlier text
+        return written_text(normalise_spaces(draft.text), draft.unread) + "\n"
+    return draft.text
 
 
 def record_to_print(
