@@ -1,12 +1,12 @@
 """`convenor meeting`: minutes from a file of notes, without Slack."""
 
-import html
 import json
 from collections.abc import Iterable, Iterator
 from contextlib import ExitStack
 from dataclasses import replace
 from datetime import date
 from enum import StrEnum
+from functools import partial
 from itertools import groupby
 from pathlib import Path
 from typing import Annotated
@@ -127,16 +127,8 @@ def import_notes(
             )
             return
         names = _slack_names(db, chair)
-        preview = drafts.preview_file(
-            db,
-            system_clock,
-            chair,
-            text=text,
-            names=names,
-            name=file.name,
-            held=number,
-            compose=document.compose,
-        )
+        read = partial(drafts.preview_file, db, system_clock, chair, names=names)
+        preview = read(text=text, name=file.name, held=number, compose=document.compose)
         if is_preview:
             _show(preview, as_json=as_json)
             typer.echo("Nothing was saved.", err=True)
@@ -295,9 +287,11 @@ def remarks(preview: NotesPreview, *, with_earlier: bool) -> Iterator[str]:
             f"{meeting.ref} already has minutes. These will replace them as a new "
             "version."
         )
-    for each in draft.merged.edited if draft.merged else ():
-        change = "deletion" if each.is_deletion else "edit"
-        yield f"The notes overrule this {change}: {html.unescape(each.line)}"
+    if draft.merged and draft.merged.replaced_edits:
+        yield (
+            f"These notes replace {count(draft.merged.replaced_edits, 'edited line')}. "
+            "To compare both versions and choose, send them in Slack."
+        )
     yield from _questions(draft)
     if draft.is_attendance_only:
         yield (

@@ -3,7 +3,6 @@
 from collections.abc import Iterator, Sequence
 
 from bot.domain.minutes.drafts import MergedEdits
-from bot.domain.minutes.merging import LostEdit
 from templates.common.text import truncate
 from templates.minutes.document import to_mrkdwn
 
@@ -19,17 +18,19 @@ def question(merged: MergedEdits) -> Iterator[str]:
         "These minutes have been edited in places that your notes also change. *Which "
         "version should apply there?* All other changes are kept either way."
     )
-    yield from _side("As edited", merged.edited)
-    yield from _side("In your notes", merged.sent)
+    sides = [
+        ("If you keep the edits:", merged.edited),
+        ("If you use your notes:", merged.sent),
+    ]
+    for title, lines in sides if merged.edited else reversed(sides):
+        yield from _side(title, lines)
 
 
-def _side(title: str, lines: Sequence[LostEdit]) -> Iterator[str]:
+def _side(title: str, lines: Sequence[str]) -> Iterator[str]:
     shown = lines[:_MAX_LINES]
-    if shown:
-        yield f"*{title}*"
-    for each in shown:
-        label = "_Deleted:_ " if each.is_deletion else ""
+    yield f"*{title}*" if shown else f"*{title}* that text is left out."
+    for line in shown:
         limit = min(_MAX_LINE, _MAX_SIDE // len(shown))
-        yield f"> {label}{truncate(to_mrkdwn(each.line), limit)}"
+        yield f"> {truncate(to_mrkdwn(line), limit)}"
     if rest := lines[_MAX_LINES:]:
         yield f"…and {len(rest)} more."

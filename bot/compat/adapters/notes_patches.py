@@ -16,6 +16,7 @@ from bot.domain.minutes.imports import (
     NotesImport,
     NotesItemKind,
 )
+from bot.domain.minutes.merging import lines_only_in
 from bot.domain.minutes.models import MinutesVersion
 
 
@@ -28,8 +29,10 @@ class MergedText(NamedTuple):
 
 def keep_edits(composed: str, versions: Sequence[MinutesVersion]) -> MergedText:
     """Carry edits over to newly composed minutes, except where those changed too."""
-    merged = with_edits(composed, versions)
-    return MergedText(merged.body, len(merged.lost))
+    body = with_edits(composed, versions)
+    other = with_edits(composed, versions, prefers_edits=True)
+    replaced = lines_only_in(other, body) or lines_only_in(body, other)
+    return MergedText(body, len(replaced))
 
 
 def changed_actions(

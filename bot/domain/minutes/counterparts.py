@@ -9,6 +9,7 @@ from typing import NamedTuple
 from bot.domain.common.comparing.diff import equal_ranges, similarity
 from bot.domain.common.folding import letters_only
 
+_LINE = re.compile(r"(\s*\n|\A)(.*\S)")
 _NUMBERED_ROW = re.compile(r"[-*| ]+([AD]-\d+)")
 # "Anna Tamm said goodbye at noon" and "Anna Tamm said that the fee is fair" score 43.
 _MIN_SIMILARITY = 60
@@ -23,21 +24,31 @@ class Line(NamedTuple):
     gap: str
     words: list[str]
     items: frozenset[str]
+    item_words: list[str]
 
 
-def spelling(text: str) -> str:
-    """Return a text without its spaces, punctuation and capitals."""
+def read_lines(text: str, items: Mapping[str, str]) -> list[Line]:
+    """Return a text's lines; ``items`` identifies decisions and actions by wording."""
+    spellings = {
+        _spelling(each): each for each in reversed([*items]) if _spelling(each)
+    }
+    lines = []
+    for gap, line in _LINE.findall(text.rstrip()):
+        letters = _spelling(line)
+        found = [wording for each, wording in spellings.items() if each in letters]
+        stated = frozenset(items[wording] for wording in found)
+        if row := _NUMBERED_ROW.match(line):
+            stated = frozenset([row[1]])
+        lines.append(Line(line, gap, _words(line), stated, _words(" ".join(found))))
+    return lines
+
+
+def _spelling(text: str) -> str:
     return letters_only(html.unescape(text)).casefold()
 
 
-def read_line(text: str, gap: str, items: Mapping[str, str]) -> Line:
-    """Return a line; ``items`` identifies decisions and actions by their spelling."""
-    words = [*filter(None, map(spelling, text.split()))]
-    letters = "".join(words)
-    stated = {item for wording, item in items.items() if wording in letters}
-    if row := _NUMBERED_ROW.match(text):
-        stated = {row[1]}
-    return Line(text, gap, words, frozenset(stated))
+def _words(text: str) -> list[str]:
+    return [*filter(None, map(_spelling, text.split()))]
 
 
 def counterparts(old: Sequence[Line], new: Sequence[Line]) -> dict[int, int]:
@@ -66,10 +77,18 @@ def counterparts(old: Sequence[Line], new: Sequence[Line]) -> dict[int, int]:
 
 
 def _may_match(one: Line, other: Line) -> bool:
-    if one.items and other.items:
-        return bool(one.items & other.items)
+    if one.items & other.items:
+        return True
+    # The same owner and date don't make two actions alike.
+    is_rewording = one.item_words and _are_similar(one.item_words, other.item_words)
+    if one.items and other.items and not is_rewording:
+        return False
     is_extended = one.text.startswith(other.text) or other.text.startswith(one.text)
-    return is_extended or similarity(one.words, other.words) >= _MIN_SIMILARITY
+    return is_extended or _are_similar(one.words, other.words)
+
+
+def _are_similar(one: Sequence[str], other: Sequence[str]) -> bool:
+    return similarity(one, other) >= _MIN_SIMILARITY
 
 
 def _rank(one: Line, other: Line) -> tuple[int, float]:

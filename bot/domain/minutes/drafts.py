@@ -9,7 +9,6 @@ from bot.domain.meetings import Attendance, Decision, Meeting, MinutesStatus
 from bot.domain.minutes.approvals import Approval, states_adoption
 from bot.domain.minutes.imports import ImportedItem, ItemValues
 from bot.domain.minutes.imports import NotesItemKind as NotesItemKind  # noqa: PLC0414
-from bot.domain.minutes.merging import LostEdit
 from bot.domain.minutes.models import MinutesSource
 from bot.domain.minutes.notes import ParsedNotes, TextKind, match_existing
 
@@ -274,20 +273,25 @@ class Reading:
 class MergedEdits:
     """Notes merged with the edits in a revision of the minutes.
 
-    ``edited`` and ``sent`` are the two sides' lines that conflict. The notes' lines
+    ``edited`` and ``sent`` are the lines that depend on the answer. The notes' lines
     apply unless the user ``prefers_edits``, which is None until they have answered.
     """
 
     revision: int
     body: str
-    edited: tuple[LostEdit, ...]
-    sent: tuple[LostEdit, ...]
+    edited: tuple[str, ...]
+    sent: tuple[str, ...]
     prefers_edits: bool | None
 
     @property
     def is_settled(self) -> bool:
         """Whether no conflict awaits an answer."""
-        return self.prefers_edits is not None or not self.edited
+        return self.prefers_edits is not None or not (self.edited or self.sent)
+
+    @property
+    def replaced_edits(self) -> int:
+        """The number of edited or deleted lines that the notes overrule."""
+        return 0 if self.prefers_edits else max(len(self.edited), len(self.sent))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

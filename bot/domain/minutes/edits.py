@@ -8,7 +8,7 @@ from bot.domain.common.comparing.merging import merge_texts
 from bot.domain.minutes import lists
 from bot.domain.minutes.ancestry import Restored, ancestry_of
 from bot.domain.minutes.imports import ImportedItem, NotesImport
-from bot.domain.minutes.merging import EditedNotes, Items, merge_edits
+from bot.domain.minutes.merging import Items, merge_edits
 from bot.domain.minutes.models import (
     LATER_ADDITIONS,
     MinutesSource,
@@ -76,17 +76,17 @@ def with_edits(
     items: Items | None = None,
     *,
     prefers_edits: bool = False,
-) -> EditedNotes:
+) -> str:
     """Carry edits over to newly composed minutes, which by default win any conflict."""
     texts = edited_text(versions)
     if texts is None:
-        return EditedNotes(composed)
+        return composed
     original, edited, text = (_split_slack_notes(e)[0] for e in (*texts, composed))
     if attendance_of(edited) != attendance_of(original):  # the record has followed
         original = with_attendance_of(original, text)
     losing, winning = (text, edited) if prefers_edits else (edited, text)
     merged = merge_edits(original, losing, winning, items or Items())
-    return merged._replace(body=with_records_of(merged.body, composed, texts[1]))
+    return with_records_of(merged, composed, edited=texts[1])
 
 
 def with_records_of(body: str, composed: str, edited: str) -> str:

@@ -1,7 +1,8 @@
 """Carry the edits of minutes over to a new text of their notes.
 
 Words are only merged between two versions of one line, so no edit can pass to another.
-Wherever else both have changed the same lines, the notes stay and the edit is reported.
+Wherever else both have changed the same lines, the notes apply. With the two texts
+swapped, the edits apply, so the difference between both results is what conflicts.
 """
 
 import re
@@ -10,7 +11,6 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from enum import IntEnum, auto
 from itertools import pairwise
-from typing import NamedTuple
 
 from bot.domain.common import sentences
 from bot.domain.common.comparing.diff import changed_ranges
@@ -19,9 +19,8 @@ from bot.domain.common.comparing.merging import (
     merge_order,
     merge_texts,
 )
-from bot.domain.minutes.counterparts import Line, counterparts, read_line, spelling
+from bot.domain.minutes.counterparts import Line, counterparts, read_lines
 
-_LINE = re.compile(r"(?P<gap>\s*\n|\A)(?P<text>.*\S)")
 _WORD = re.compile(r"\w+")
 # A shorter sentence, such as "All agreed", may well be meant twice.
 _MIN_WORDS = 3
@@ -44,7 +43,8 @@ class Items:
     """The decisions and actions in the texts, by which their lines are recognised.
 
     ``wordings`` maps the wordings that an item has had to its identity. The edit has
-    ``removed`` and ``added`` some. Both sides have reworded the ``disputed`` ones.
+    ``added`` some, either side has ``removed`` others, and both have reworded the
+    ``disputed`` ones.
     """
 
     wordings: Mapping[str, str] = field(default_factory=dict)
@@ -53,54 +53,27 @@ class Items:
     added: frozenset[str] = frozenset()
 
 
-class LostEdit(NamedTuple):
-    """A line as it was edited, or one that was deleted and is now back."""
-
-    line: str
-    is_deletion: bool = False
-
-
-class EditedNotes(NamedTuple):
-    """Notes with the earlier edits, and the edits that they have overruled."""
-
-    body: str
-    lost: tuple[LostEdit, ...] = ()
-
-
-def merge_edits(original: str, edited: str, text: str, items: Items) -> EditedNotes:
+def merge_edits(original: str, edited: str, text: str, items: Items) -> str:
     """Return a text with the edits that were made to the original."""
-    spellings = {spelling(each): item for each, item in items.wordings.items()}
-    spellings.pop("", None)
-    before, after, new = (_read(each, spellings) for each in (original, edited, text))
+    texts = original, edited, text
+    before, after, new = (read_lines(each, items.wordings) for each in texts)
     base = dict(enumerate(before))
     notes = _keyed(new, counterparts(before, new), first=len(before))
-    origins = {
-        at: key
-        for at, key in counterparts(before, after).items()
-        if not _is_other_item(base[key], after[at], items)
-    }
+    origins = counterparts(before, after)
     origins |= _added_twice(after, origins, notes, base)
     edit = _keyed(after, origins, first=len(before) + len(new))
     edit = _without_repeats(edit, notes, base)
     return _Merge(base, edit, notes, items).result()
 
 
-def _read(text: str, spellings: Mapping[str, str]) -> list[Line]:
-    matches = _LINE.finditer(text.rstrip())
-    return [read_line(each["text"], each["gap"], spellings) for each in matches]
+def lines_only_in(text: str, other: str) -> tuple[str, ...]:
+    """Return the lines of a text that another has nowhere, or less often."""
+    own, others = (Counter(map(str.strip, each.split("\n"))) for each in (text, other))
+    return tuple(filter(None, own - others))
 
 
 def _keyed(lines: Sequence[Line], origins: Mapping[int, int], first: int) -> _Lines:
     return {origins.get(at, first + at): line for at, line in enumerate(lines)}
-
-
-def _is_other_item(old: Line, new: Line, items: Items) -> bool:
-    """Whether an edit has overwritten a line that only stated one item."""
-    return bool((old.items - new.items) & items.removed) and _is_one_sentence(old)
-
-
-def _is_one_sentence(line: Line) -> bool:
-    return line.text.startswith("|") or len(sentences.split(line.text)) == 1
 
 
 def _added_twice(
@@ -151,49 +124,31 @@ class _Merge:
     notes: _Lines
     items: Items
 
-    def result(self) -> EditedNotes:
+    def result(self) -> str:
         overruled = {*self._overruled_rewrites(), *self._overruled_moves()}
-        texts = {}
-        lost = []
-        for key in self._order():
-            old, edited, new = self._versions(key)
-            if edited in {old, new}:
-                texts[key] = new
-                continue
-            wanted, texts[key] = (edited, new) if key in overruled else self._line(key)
-            if texts[key] != wanted and edited:
-                lost.append(LostEdit(edited))
-            elif texts[key] != wanted and key not in overruled:
-                lost.append(LostEdit(old, is_deletion=True))
-        lost += self._deletions_in_new_lines()
-        return EditedNotes(self._joined(texts), tuple(lost))
+        texts = {key: self._line(key, overruled) for key in self._order()}
+        return self._joined(texts)
 
-    def _versions(self, key: int) -> list[str]:
+    def _line(self, key: int, overruled: set[int]) -> str:
+        """Return a line's merged text, which is empty if it is deleted."""
         texts = self.base, self.edit, self.notes
-        return [lines[key].text if key in lines else "" for lines in texts]
-
-    def _line(self, key: int) -> tuple[str, str]:
-        """Return an edited line as the edit would have it, and as it will be."""
-        old, edited, new = self._versions(key)
+        old, edited, new = (lines[key].text if key in lines else "" for lines in texts)
+        if edited in {old, new} or key in overruled:
+            return new
         if new == old or (not new and self.edit[key].items & self.items.added):
-            return edited, edited
-        if not (old and edited and new):
-            return edited, new
-        before = self.base[key].items
-        # The mark of a withdrawn decision must not pass to the one in its place.
-        is_replaced = before & self.items.removed and self.notes[key].items - before
-        if is_replaced or before & self.items.disputed:
-            return edited, new
-        return _merge_line(old, edited, new)
+            return edited
+        if old and edited and new and self._has_same_items(key):
+            return _merge_line(old, edited, new)
+        return new
 
-    def _deletions_in_new_lines(self) -> Iterator[LostEdit]:
-        """Yield what the edit has deleted, and the notes have moved to another line."""
-        in_edit = _sentences(self.edit)
-        in_notes = _sentences(self.notes)
-        for sentence, key in _sentences(self.base).items():
-            is_deleted = key not in self.edit and sentence not in in_edit
-            if is_deleted and in_notes.get(sentence, key) != key:
-                yield LostEdit(sentence, is_deletion=True)
+    def _has_same_items(self, key: int) -> bool:
+        """Whether both sides' changes to a line are about the same things."""
+        before = self.base[key].items
+        edited = self.edit[key].items
+        new = self.notes[key].items
+        is_gone = before - (edited & new) or before & self.items.removed
+        is_replaced = is_gone and (edited | new) - before
+        return not (is_replaced or before & self.items.disputed)
 
     def _is_untouched(self, key: int) -> bool:
         return key in self.notes and self.notes[key].text == self.base[key].text
@@ -209,7 +164,7 @@ class _Merge:
     def _overruled_rewrites(self) -> Iterator[int]:
         """Yield the old and new lines of rewritten passages that the notes change.
 
-        An item that the edit has removed or added is no part of such a passage.
+        An item that has been removed or added is no part of such a passage.
         """
         keys = list(self.edit)
         for span in changed_ranges(list(self.base), keys):
@@ -258,19 +213,25 @@ class _Merge:
         return "".join(parts)
 
 
-def _merge_line(old: str, edited: str, new: str) -> tuple[str, str]:
-    """Return a line with both sides' changes: as the edit and the notes want it."""
-    before, after = (_read("\n".join(sentences.split(e)), {}) for e in (old, new))
-    remaining = counterparts(before, after).values()
-    gone = (each.text for at, each in enumerate(before) if at not in remaining)
-    if before[1:] and any(sentence not in edited for sentence in gone):
-        return edited, new
-    merged = merge_texts(old, edited, new)
+def _merge_line(old: str, edited: str, new: str) -> str:
+    """Return a line with both sides' changes, unless those may not fit together."""
+    for one, other in ((edited, new), (new, edited)):
+        if any(sentence not in other for sentence in _replaced_sentences(old, one)):
+            return new
+    merged = merge_texts(old, edited, new).theirs
     # Both may have added the same thing to a list, in different places.
-    repeated = _words(merged.theirs) - (_words(edited) | _words(new))
+    repeated = _words(merged) - (_words(edited) | _words(new))
     if repeated.keys() - _words(old).keys():
-        return edited, new
+        return new
     return merged
+
+
+def _replaced_sentences(old: str, new: str) -> list[str]:
+    """Return the sentences of a paragraph that are gone, rather than reworded."""
+    before, after = (read_lines("\n".join(sentences.split(e)), {}) for e in (old, new))
+    remaining = set(counterparts(before, after).values())
+    gone = [each.text for at, each in enumerate(before) if at not in remaining]
+    return gone if len(before) > 1 else []
 
 
 def _words(text: str) -> Counter[str]:

@@ -29,7 +29,7 @@ def items_to_merge(
     return Items(
         wordings=wordings,
         disputed=frozenset(disputed),
-        removed=frozenset(before.keys() - after.keys()),
+        removed=frozenset(before.keys() - (after.keys() & new.keys())),
         added=frozenset(after.keys() - before.keys()),
     )
 

@@ -142,7 +142,7 @@ def _moved_text(
     if not edits.notes_section(versions[-1].body):
         return compose(minutes, versions[-1].body), ""
     unedited = compose(minutes, edits.notes_section(original))
-    body = edits.with_edits(unedited, versions).body
+    body = edits.with_edits(unedited, versions)
     return body, unedited if texts else ""
 
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from bot.domain.minutes.merging import Items, LostEdit, merge_edits
+from bot.domain.minutes.merging import Items, lines_only_in, merge_edits
 
 PILOT = "The pilot runs in three wards of the county hospital until May."
 COSTS = "Costs rose by 12 per cent."
@@ -16,8 +16,10 @@ def text(*paragraphs):
     return "\n\n".join(paragraphs)
 
 
-def merge(*texts):
-    return merge_edits(*texts, Items())
+def merge(original, edited, notes):
+    """Return the merged text, and the lines that only the opposite merge has."""
+    body = merge_edits(original, edited, notes, Items())
+    return body, lines_only_in(merge_edits(original, notes, edited, Items()), body)
 
 
 @pytest.mark.parametrize("is_swapped", [False, True])
@@ -82,13 +84,13 @@ def test_sentence_that_both_have_added_is_printed_once(is_swapped, bullet):
     changes = f"{PILOT} {VENUE}", text(PILOT, bullet + VENUE)
     edited, notes = changes[::-1] if is_swapped else changes
 
-    assert merge(PILOT, edited, notes) == (notes, ())
+    assert merge(PILOT, edited, notes)[0] == notes
 
 
 def test_deleted_line_that_comes_back_within_another_is_reported():
     merged = merge(text(PILOT, VENUE), PILOT, f"{PILOT} {VENUE}")
 
-    assert merged.lost == (LostEdit(VENUE, is_deletion=True),)
+    assert merged == (f"{PILOT} {VENUE}", (PILOT,))
 
 
 def test_rows_that_both_have_added_stay_in_the_table():
@@ -130,7 +132,7 @@ def test_rows_that_both_have_added_stay_in_the_table():
     ],
 )
 def test_notes_overrule_an_edit_that_they_contradict(original, edited, notes):
-    lost = tuple(map(LostEdit, edited.split("\n\n")))
+    lost = tuple(edited.split("\n\n"))
 
     assert merge(original, edited, notes) == (notes, lost)
 
@@ -139,4 +141,4 @@ def test_edit_is_reported_if_too_many_lines_have_changed_to_compare(monkeypatch)
     monkeypatch.setattr("bot.domain.minutes.counterparts._MAX_PAIRS", 0)
     edited = COSTS.replace("Costs", "Fees")
 
-    assert merge(COSTS, edited, LOWER) == (LOWER, (LostEdit(edited),))
+    assert merge(COSTS, edited, LOWER) == (LOWER, (edited,))

@@ -168,3 +168,36 @@ def test_decision_is_not_withdrawn_without_being_in_the_preview(group):
     assert [item.link for item in view.draft.items] == ["A-1"]
 
     assert not group.confirm(view).withdrawn
+
+
+@pytest.mark.parametrize("prefers_edits", [False, True])
+def test_answer_leaves_one_version_of_an_action_with_a_new_word(group, prefers_edits):
+    line = "Action: Piet Sousa to nominate two speakers by 25 June 2027"
+    group.save(2, line)
+    group.confirm(group.edit(2, "25", "30"))
+
+    resend(group, 2, line.replace("two", "three"), prefers_edits=prefers_edits)
+
+    chosen = line.replace("25", "30") if prefers_edits else line.replace("two", "three")
+    assert body(group, 2).endswith(f"## Notes\n\n{chosen}")
+
+
+@pytest.mark.parametrize("prefers_edits", [False, True])
+def test_decision_follows_the_answer(group, prefers_edits):
+    line = "Decision: The workshop will be held in Aarhus"
+    group.save(2, line)
+    group.confirm(group.edit(2, "Aarhus", "Odense"))
+
+    resend(group, 2, line.replace("Aarhus", "Ribe"), prefers_edits=prefers_edits)
+
+    assert body(group, 2).count("Odense" if prefers_edits else "Ribe") == 2
+
+
+def test_question_quotes_what_each_answer_gives(group):
+    line = "The room holds 40 people. Lunch is not included."
+    group.save(2, line)
+    group.edit(2, line, line.replace("40", "50") + " Parking is free.")
+
+    merged = group.preview(2, line.replace("40", "45")).draft.merged
+
+    assert merged.sent == (line.replace("40", "45") + " Parking is free.",)

@@ -105,7 +105,6 @@ def _result(
     saved: SavedItems,
     decided: Sequence[Approval],
 ) -> ImportedNotes:
-    merged = draft.merged
     return ImportedNotes(
         sig_id=work.sig.id,
         record=record,
@@ -113,7 +112,7 @@ def _result(
         is_held_back=published.has_unanswered_edits,
         is_attendance_only=draft.is_attendance_only,
         unanswered=sum(bool(item.choices) for item in draft.items),
-        replaced_edits=len(merged.edited) if merged and not merged.prefers_edits else 0,
+        replaced_edits=draft.merged.replaced_edits if draft.merged else 0,
         approvals=(*decided, *_overlooked(draft)),
         **saved.counts,
     )

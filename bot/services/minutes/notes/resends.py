@@ -7,6 +7,7 @@ from functools import cache, partial
 from bot.domain.meetings import Attendance
 from bot.domain.minutes import MinutesSource, edits, latest_version, outcomes, resending
 from bot.domain.minutes.drafts import MergedEdits, NotesDraft, NotesItem
+from bot.domain.minutes.merging import lines_only_in
 from bot.domain.minutes.text import tidy_body
 from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import UserUnitOfWork
@@ -91,9 +92,9 @@ def _merge(
     )
     return MergedEdits(
         revision=record.revision,
-        body=as_edited.body if prefers_edits else as_sent.body,
-        edited=as_sent.lost,
-        sent=as_edited.lost,
+        body=as_edited if prefers_edits else as_sent,
+        edited=lines_only_in(as_edited, as_sent),
+        sent=lines_only_in(as_sent, as_edited),
         prefers_edits=prefers_edits,
     )
 
@@ -142,7 +143,7 @@ def _with_choices(
         old = known.get(change_key(item), item)
         if old.edited:
             yield old
-        elif old.warning or item.warning:  # those weren't unticked by the user
+        elif old.is_conflict or item.is_conflict:  # the user didn't untick those
             yield item
         else:
             yield replace(item, selected=old.selected)
