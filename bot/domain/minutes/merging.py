@@ -42,15 +42,13 @@ class _Step(IntEnum):
 class Items:
     """The decisions and actions in the texts, by which their lines are recognised.
 
-    ``wordings`` maps the wordings that an item has had to its identity. The edit has
-    ``added`` some, either side has ``removed`` others, and both have reworded the
-    ``disputed`` ones.
+    ``wordings`` maps the wordings that an item has had to its identity. Either side has
+    ``removed`` some, and both have reworded the ``disputed`` ones.
     """
 
     wordings: Mapping[str, str] = field(default_factory=dict)
     disputed: frozenset[str] = frozenset()
     removed: frozenset[str] = frozenset()
-    added: frozenset[str] = frozenset()
 
 
 def merge_edits(original: str, edited: str, text: str, items: Items) -> str:
@@ -135,7 +133,7 @@ class _Merge:
         old, edited, new = (lines[key].text if key in lines else "" for lines in texts)
         if edited in {old, new} or key in overruled:
             return new
-        if new == old or (not new and self.edit[key].items & self.items.added):
+        if new == old:
             return edited
         if old and edited and new and self._has_same_items(key):
             return _merge_line(old, edited, new)
@@ -162,17 +160,12 @@ class _Merge:
                 yield from (key, in_edit[sentence])
 
     def _overruled_rewrites(self) -> Iterator[int]:
-        """Yield the old and new lines of rewritten passages that the notes change.
-
-        An item that has been removed or added is no part of such a passage.
-        """
+        """Yield the old and new lines of rewritten passages that the notes change."""
         keys = list(self.edit)
         for span in changed_ranges(list(self.base), keys):
             old = [key for key in range(span.start, span.end) if key not in self.edit]
-            old = [key for key in old if not self.base[key].items & self.items.removed]
             new = keys[span.new_start : span.new_end]
             new = [key for key in new if key not in self.base]
-            new = [key for key in new if not self.edit[key].items & self.items.added]
             if new and not all(map(self._is_untouched, old)):
                 yield from old + new
 

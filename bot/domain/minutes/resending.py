@@ -14,15 +14,15 @@ _Cells = tuple[object, ...]
 
 def items_to_merge(
     original: Sequence[NotesItem],
-    losing: Sequence[NotesItem],
-    winning: Sequence[NotesItem],
+    edited: Sequence[NotesItem],
+    sent: Sequence[NotesItem],
 ) -> Items:
     """Return what the merge needs to know about the items of its three texts."""
     wordings: dict[str, str] = {}
-    for item in (*winning, *losing, *original):
+    for item in (*sent, *edited, *original):
         for values in filter(None, (item.cells, item.current)):
             wordings.setdefault(values.text, _identity(item))
-    before, after, new = map(_stated, (original, losing, winning))
+    before, after, new = map(_stated, (original, edited, sent))
     decisions = {_identity(item) for item in original if item.is_decision}
     shared = decisions.intersection(before, after, new)
     disputed = (key for key in shared if before[key] not in {after[key], new[key]})
@@ -30,7 +30,6 @@ def items_to_merge(
         wordings=wordings,
         disputed=frozenset(disputed),
         removed=frozenset(before.keys() - (after.keys() & new.keys())),
-        added=frozenset(after.keys() - before.keys()),
     )
 
 

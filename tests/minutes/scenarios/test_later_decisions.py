@@ -8,7 +8,7 @@ import pytest
 from storage.meetings import decisions as decision_rows
 
 from support.clocks import Clock
-from support.meetings.notes_group import CHANNEL, FIRST, text_of
+from support.meetings.notes_group import CHANNEL, FIRST, block_of, text_of
 
 NOTES = """Present: Anna Tamm
 Decision: The fee is 250 euros.
@@ -44,7 +44,10 @@ def test_posted_minutes_follow_a_rewording(group):
 
 def test_member_sees_where_the_notes_have_another_wording(group, slack):
     reword(group, "D-1", "The fee is 275 euros.")
-    group.save(group.paste(NOTES.replace("250", "300")))
+    group.chair.press(group.paste(NOTES.replace("250", "300")), "Use my notes")
+    preview = group.wait_for(group.chair, "your notes apply")
+    group.chair.choose(preview, block_of(preview, "300 euros")["block_id"], [])
+    group.save(preview)
 
     member = slack.person("UMEMBER")
     member.command("/meeting", "minutes M-1", channel=CHANNEL)

@@ -242,6 +242,16 @@ def test_approval_that_an_edit_has_refused_is_not_offered(group):
     assert (group.record(1).approval, group.changes(2)) == (None, None)
 
 
+def test_unticked_approval_stays_so_if_the_minutes_are_edited_meanwhile(group):
+    group.save(2, "We met.")
+    view = group.preview(2, marked(group))
+    group.edit(2, "We met.", "We met online.")
+
+    group.confirm(view, {10_000: False})
+
+    assert states(group) == ("circulated", "adopted")
+
+
 def test_withdrawing_the_adoption_from_the_list_takes_it_back(group):
     group.save(2, f"{marked(group)}\nDecision: Sell the boat")
 

@@ -86,7 +86,9 @@ def test_lines_keep_their_own_changes(database, seed):
     view = group.preview(1, texts[2])
     is_asked = view.draft.merged and not view.draft.merged.is_settled
     prefers_edits = chance.random() < 0.5
+    quoted = []
     if is_asked:
+        quoted = [*view.draft.merged.edited, *view.draft.merged.sent]
         view = group.merge_edits(view, prefers_edits=prefers_edits)
     save(group, view)
 
@@ -101,13 +103,13 @@ def test_lines_keep_their_own_changes(database, seed):
             for each in (original, edited, resent)
         )
         assert len(printed) <= 1, "doubled"
-        if is_asked and ":" not in form:  # a remark may have been rewritten
-            continue
-        if ours in (old, theirs):
+        if not (ours and theirs) and {*ours, *theirs}.intersection(quoted):
+            assert printed == (ours if prefers_edits else theirs), "not as answered"
+        elif ours in (old, theirs):
             assert printed == theirs, "correction lost"
         elif theirs == old:
             assert printed == ours, "edit lost"
-        elif not (ours and theirs):
-            assert printed == (ours if prefers_edits else theirs), "not as answered"
+        else:
+            assert all((ours, theirs)), "deleted and changed, but not asked"
     assert {each for each in lines if ":" in each} == set(recorded(group))
     assert group.changes(1) is None

@@ -16,6 +16,7 @@ from support.meetings.listed_minutes import (
 )
 from support.meetings.monthly_minutes import after_first_minutes, owner_of, table
 
+TRIAL = "Decision: The trial will continue until June"
 CELLS = {
     "owner": ("room | Tallinn Health Cluster", "room | Piet Sousa"),
     "due": ("1 June", "9 June"),
@@ -147,7 +148,7 @@ def test_decision_written_over_a_remark_outlasts_its_deletion(group):
     group.save(1, f"It was cold.\n\n{NOTES}")
     group.confirm(group.edit(1, "It was cold.", FRENCH))
 
-    group.save(1, NOTES)
+    resend(group, 1, NOTES, prefers_edits=True)
 
     assert FRENCH in body(group)
 
@@ -201,3 +202,27 @@ def test_question_quotes_what_each_answer_gives(group):
     merged = group.preview(2, line.replace("40", "45")).draft.merged
 
     assert merged.sent == (line.replace("40", "45") + " Parking is free.",)
+
+
+@pytest.mark.parametrize("prefers_edits", [False, True])
+@pytest.mark.parametrize(
+    ("line", "edited", "sent"),
+    [
+        (TRIAL, "Decision: Testing ends in May", TRIAL.replace("June", "July")),
+        (TRIAL, "", TRIAL.replace("June", "July")),
+        (SLIDES, "Action: Piet Sousa to share his deck", SLIDES.replace("2 J", "9 J")),
+    ],
+)
+def test_answer_leaves_one_version_of_a_rewritten_line(
+    group, line, edited, sent, prefers_edits
+):
+    group.save(2, f"We met.\n\n{line}")
+    view = group.edit(2, line, edited)
+    group.confirm(group.answer(view, 0, None))
+
+    resend(group, 2, f"We met.\n\n{sent}", prefers_edits=prefers_edits)
+
+    chosen = edited if prefers_edits else sent
+    assert body(group, 2).partition("We met.")[2].strip() == chosen
+    record = group.record(2)
+    assert len(record.decisions) + len(record.actions) == (1 if chosen else 0)

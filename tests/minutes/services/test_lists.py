@@ -550,9 +550,9 @@ def test_replaced_line_is_never_spliced_with_the_notes_change(group, answer):
         group.confirm(view, {1: answer == "saved"})
     resent = ROOM.replace("1 June", "9 June")
 
-    group.save(1, NOTES.replace(ROOM, resent))
+    merged = group.preview(1, NOTES.replace(ROOM, resent)).draft.merged
 
-    assert re.findall("Action: .*2027", body(group)) == [resent, other]
+    assert (merged.edited, merged.sent) == ((other,), (resent,))
 
 
 @pytest.mark.parametrize("listed", ["{0}\n{1}", "{1}\n{0}"])
@@ -574,7 +574,8 @@ def test_line_comes_back_in_its_place(group):
     group.save(2, f"It was cold.\n{SLIDES.replace('2 June', '9 June')}")
 
     assert re.findall("warm|slides by|mayor by", body(group, 2)) == [
-        *("warm", "slides by", "mayor by")
+        "warm",
+        "slides by",
     ]
 
 
@@ -635,14 +636,14 @@ def test_last_apology_can_be_removed(group, way):
     assert "Apologies: Lisbon" not in body(group)
 
 
-def test_actions_that_both_have_written_over_one_line_both_stay(group):
+def test_actions_that_both_have_written_over_one_line_are_asked_about(group):
     slides = ROOM.replace("book a room", "send the slides")
     mayor = ROOM.replace("book a room", "call the mayor")
     apply_edit(group, ROOM, slides)
 
-    group.save(1, NOTES.replace(ROOM, mayor))
+    merged = group.preview(1, NOTES.replace(ROOM, mayor)).draft.merged
 
-    assert re.findall("Action: .*2027", body(group)) == [mayor, slides]
+    assert (merged.edited, merged.sent) == ((slides,), (mayor,))
 
 
 def test_unanswered_action_is_not_taken_for_a_similar_one_in_the_notes(group):

@@ -138,14 +138,23 @@ def read(
 
 
 def read_minutes(
-    work: UnitOfWork, body: str, *, names: SlackNames, meeting: Meeting
+    work: UnitOfWork,
+    body: str,
+    *,
+    names: SlackNames,
+    meeting: Meeting,
+    source: NotesImport | None = None,
 ) -> NotesDraft:
-    """Parse a text of a meeting's own minutes, which has the notes from Slack."""
+    """Parse a text of a meeting's own minutes, which has the notes from Slack.
+
+    ``source`` describes the notes that it was made from, by default the latest saved.
+    """
     text, replies = map(clean_with_tabs, edits.written_texts(body))
     versions = minutes_rows.versions(work.session, meeting.id)
-    imports = [each for each in corrections.imports_in_force(versions) if each.has_text]
-    if imports and imports[0].is_template:  # its hints were left out
-        text = f"{introduction(imports[0].prepared_at)}\n\n{text}"
+    imports = (each for each in corrections.imports_in_force(versions) if each.has_text)
+    source = source or next(imports, None)
+    if source and source.is_template:  # its hints were left out
+        text = f"{introduction(source.prepared_at)}\n\n{text}"
     text = _without_erased(work, text.strip()[:MAX_NOTES], names)
     past = past_meetings(work)
     draft = _read_meeting(work, text, names, past, meeting.number, replies=replies)

@@ -7,7 +7,9 @@ from functools import cache, partial
 from bot.domain.meetings import Attendance
 from bot.domain.minutes import MinutesSource, edits, latest_version, outcomes, resending
 from bot.domain.minutes.drafts import MergedEdits, NotesDraft, NotesItem
-from bot.domain.minutes.merging import lines_only_in
+from bot.domain.minutes.imports import NotesImport
+from bot.domain.minutes.merging import Items, lines_only_in
+from bot.domain.minutes.notes.template.places import prepared_at
 from bot.domain.minutes.text import tidy_body
 from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import UserUnitOfWork
@@ -49,14 +51,13 @@ def with_edits(
     )
     composed = tidy_body(compose(record, printed_notes(draft)))
     old = read(original).items
-    merged = _merge(
-        record,
-        composed,
-        (old, read(edited).items, draft.items),
-        prefers_edits=prefers_edits,
-    )
+    known = resending.items_to_merge(old, read(edited).items, draft.items)
+    merged = _merge(record, composed, known, prefers_edits=prefers_edits)
     applied = edits.last_applied(record.versions)[-1]
-    result = read(merged.body)
+    source = NotesImport(
+        is_template=draft.is_template, prepared_at=prepared_at(draft.text)
+    )
+    result = read(merged.body, source=source)
     items = resending.merged_items(
         result.items,
         read(applied).items,
@@ -79,17 +80,13 @@ def with_edits(
 def _merge(
     record: MinutesSource,
     composed: str,
-    items: Sequence[Sequence[NotesItem]],
+    items: Items,
     *,
     prefers_edits: bool | None,
 ) -> MergedEdits:
     """Merge in favour of each side, to learn what the other would lose."""
-    original, edited, sent = items
-    merge = partial(edits.with_edits, composed, record.versions)
-    as_sent = merge(resending.items_to_merge(original, edited, sent))
-    as_edited = merge(
-        resending.items_to_merge(original, sent, edited), prefers_edits=True
-    )
+    as_sent = edits.with_edits(composed, record.versions, items)
+    as_edited = edits.with_edits(composed, record.versions, items, prefers_edits=True)
     return MergedEdits(
         revision=record.revision,
         body=as_edited if prefers_edits else as_sent,
@@ -123,8 +120,16 @@ def merge_again(
     """Read a draft's notes again, keeping the user's changes to its items."""
     new = parser.read(work, old.text, names=names, held=old.meeting, part=0)
     new = with_edits(work, new, names, compose, prefers_edits=prefers_edits)
+    ticks = {(each.ref, each.is_reversal): each.selected for each in old.approvals}
+    if prefers_edits is not None:  # the answer may be about a "Yes" or "No"
+        ticks = {}
+    approvals = (
+        replace(each, selected=ticks.get((each.ref, each.is_reversal), each.selected))
+        for each in new.approvals
+    )
     draft = replace(
         new,
+        approvals=tuple(approvals),
         token=old.token,
         revision=old.revision + 1,
         file_name=old.file_name,
