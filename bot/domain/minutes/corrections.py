@@ -161,6 +161,14 @@ def as_correction(item: NotesItem, before: Sequence[NotesItem]) -> NotesItem:
     return replace(item, **values, corrected=tuple(corrected), is_linked_by_hand=True)
 
 
+def as_written(item: NotesItem) -> NotesItem:
+    """Apply all cells of an action's line, whatever was corrected earlier."""
+    cells = {name: getattr(item.cells, name) for name in ITEM_FIELDS}
+    values = {name: value for name, value in cells.items() if value}
+    corrected = (*values, "status")
+    return replace(item, **values, corrected=corrected, is_linked_by_hand=True)
+
+
 def _has_minutes(meeting: Meeting | None) -> bool:
     return meeting is not None and meeting.minutes_status is not MinutesStatus.NONE
 

@@ -100,7 +100,7 @@ def _without_repeats(edit: _Lines, notes: _Lines, base: _Lines) -> _Lines:
     lines = dict(edit)
     for sentence, key in _sentences(edit).items():
         if sentence not in known and in_notes.get(sentence, key) != key:
-            rest = lines[key].text.replace(f"{sentence} ", "").removesuffix(sentence)
+            rest = re.sub(rf"{re.escape(sentence)}\.?(?: |$)", "", lines[key].text)
             lines[key] = lines[key]._replace(text=rest.rstrip("- "))
     return lines
 
@@ -110,8 +110,9 @@ def _sentences(lines: _Lines) -> dict[str, int]:
     found: dict[str, int] = {}
     for key, line in lines.items():
         if not line.text.startswith(("|", "#")):
-            parts = sentences.split(line.text.lstrip("- "))
-            found |= {each: key for each in parts if len(each.split()) >= _MIN_WORDS}
+            for each in sentences.split(line.text.lstrip("- ")):
+                if len(each.split()) >= _MIN_WORDS:
+                    found[each.removesuffix(".")] = key  # a bullet may have no stop
     return found
 
 
@@ -152,12 +153,13 @@ class _Merge:
         return key in self.notes and self.notes[key].text == self.base[key].text
 
     def _overruled_moves(self) -> Iterator[int]:
-        """Yield both lines of each moved sentence that the notes no longer have."""
+        """Yield both lines of each moved sentence that the notes have in neither."""
         in_edit = _sentences(self.edit)
         in_notes = _sentences(self.notes)
         for sentence, key in _sentences(self.base).items():
-            if in_edit.get(sentence, key) != key and sentence not in in_notes:
-                yield from (key, in_edit[sentence])
+            target = in_edit.get(sentence, key)
+            if target != key and in_notes.get(sentence) not in {key, target}:
+                yield from (key, target)
 
     def _overruled_rewrites(self) -> Iterator[int]:
         """Yield the old and new lines of rewritten passages that the notes change."""

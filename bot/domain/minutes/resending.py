@@ -51,7 +51,7 @@ def merged_items(
         key = _identity(item)
         cells = _stated([item]).get(key)
         is_edited = saved.get(key) != old.get(key) or new.get(key) != cells
-        if not is_edited:
+        if item.choices or not is_edited:
             yield item
         elif cells == saved.get(key) and (item.records or item.selected):
             yield replace(item, selected=False, is_conflict=True, warning=AS_EDITED)

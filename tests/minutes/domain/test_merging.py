@@ -142,3 +142,13 @@ def test_edit_is_reported_if_too_many_lines_have_changed_to_compare(monkeypatch)
     edited = COSTS.replace("Costs", "Fees")
 
     assert merge(COSTS, edited, LOWER) == (LOWER, (edited,))
+
+
+@pytest.mark.parametrize("stop", ["", "."])
+@pytest.mark.parametrize("moved", ["", f" {COSTS}"])
+def test_sentence_made_a_bullet_conflicts_with_its_move_or_deletion(moved, stop):
+    bullet = f"- {COSTS.removesuffix('.')}{stop}"
+    original = text(f"{PILOT} {COSTS}", VENUE)
+    notes = text(PILOT, VENUE + moved)
+
+    assert merge(original, text(PILOT, VENUE, bullet), notes)[0] == notes

@@ -226,3 +226,17 @@ def test_answer_leaves_one_version_of_a_rewritten_line(
     assert body(group, 2).partition("We met.")[2].strip() == chosen
     record = group.record(2)
     assert len(record.decisions) + len(record.actions) == (1 if chosen else 0)
+
+
+def test_row_that_is_matched_by_hand_follows_the_chosen_text(group):
+    row = table("21 | Print the leaflets | Anna Tamm | 15 June 2027 | Open")
+    group.save(2, row)
+    group.confirm(group.edit(2, "Anna Tamm", "Piet Sousa"))
+    view = group.preview(2, row.replace("Print the leaflets", "Produce a brochure"))
+    view = group.merge_edits(view, prefers_edits=False)
+    assert view.draft.items[0].choices
+
+    group.confirm(group.answer(view, 0, 2))
+
+    action = group.actions()[1]
+    assert (action.title, owner_of(action)) == ("Produce a brochure", "Anna Tamm")

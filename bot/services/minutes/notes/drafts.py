@@ -13,6 +13,7 @@ from bot.domain.group.cluster_profiles import sort_clusters
 from bot.domain.meetings import Meeting
 from bot.domain.minutes import MinutesSource, edits, linking, outcomes
 from bot.domain.minutes.candidates import link_options
+from bot.domain.minutes.corrections import as_written
 from bot.domain.minutes.drafts import (
     MAX_DECISION,
     NotesDraft,
@@ -120,7 +121,10 @@ def choose_link(
     for item in draft.items[index : index + 1]:
         if item.choices:
             history = note_items.history_of(work, draft)
-            draft = draft.with_item(index, linking.link_by_hand(item, number, history))
+            linked = linking.link_by_hand(item, number, history)
+            if draft.merged and history.earlier_version(number):
+                linked = as_written(linked)  # its line has any edits that are to stay
+            draft = draft.with_item(index, linked)
     return _save_changed(work, draft)
 
 

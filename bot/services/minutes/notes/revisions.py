@@ -12,8 +12,12 @@ from bot.domain.meetings.decisions import DecisionKind
 from bot.domain.minutes import MinutesSource, conflicts, edits, linking, lists, outcomes
 from bot.domain.minutes import rules as minutes_rules
 from bot.domain.minutes.approvals import Approval
-from bot.domain.minutes.corrections import as_correction, link_edited_decisions
-from bot.domain.minutes.drafts import ITEM_FIELDS, NotesDraft, NotesItem
+from bot.domain.minutes.corrections import (
+    as_correction,
+    as_written,
+    link_edited_decisions,
+)
+from bot.domain.minutes.drafts import NotesDraft, NotesItem
 from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import (
     ImportedItem,
@@ -117,7 +121,7 @@ def compare(
     older = (item for old in olds[:-1] for item in _changed_items(old.items, linked))
     changed = [item for item in older if item.link not in marked]
     changed += _changed_items(olds[-1].items, linked)
-    changed += [_as_written(item) for item in linked if item.link in unmarked]
+    changed += [as_written(item) for item in linked if item.link in unmarked]
     items = [*{change_key(item): item for item in changed}.values()]
     items = [_with_edited_wording(item, record) for item in items]
     if lists.is_rewritten(body):  # it may state them in ways that are not recognised
@@ -191,14 +195,6 @@ def _with_edited_wording(item: NotesItem, record: MinutesSource) -> NotesItem:
     if item.kind is not NotesItemKind.DECISION or is_fixed:
         return item
     return replace(item, text=item.cells.text)
-
-
-def _as_written(item: NotesItem) -> NotesItem:
-    """Apply all cells of an action whose line is no longer marked as outdated."""
-    cells = {name: getattr(item.cells, name) for name in ITEM_FIELDS}
-    values = {name: value for name, value in cells.items() if value}
-    corrected = (*values, "status")
-    return replace(item, **values, corrected=corrected, is_linked_by_hand=True)
 
 
 def _records(record: MinutesSource, history: History) -> Iterator[NotesItem]:
