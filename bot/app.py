@@ -234,7 +234,6 @@ class Convenor:
 
     def _warm_up(self) -> None:
         """Load what would otherwise use up a first request's three seconds."""
-        # The first lookup imports the rules of every country.
         holiday_rules.on(self.deps.clock().date(), ["BE"])
         classifier.model()
         with suppress(ConvenorError):  # the first form will load it instead

@@ -10,6 +10,8 @@ import hashlib
 import json
 import math
 import re
+import zlib
+from base64 import b64decode
 from bisect import bisect_right
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from functools import cache, lru_cache
@@ -57,9 +59,9 @@ class Model(NamedTuple):
 
 
 class _PackedWeights(Mapping[str, Any]):
-    """Weights in sorted pages of JSON text, each stored under its first feature.
+    """Weights in sorted pages of compressed JSON, each under its first feature.
 
-    As Python objects they would take five times the memory.
+    As Python objects they would take more than ten times the memory.
     """
 
     def __init__(self, pages: Mapping[str, str]) -> None:
@@ -68,13 +70,17 @@ class _PackedWeights(Mapping[str, Any]):
 
     def __getitem__(self, feature: str) -> Any:
         page = self._pages[bisect_right(self._first_features, feature) - 1]
-        return json.loads(page)[feature]
+        return _unpack(page)[feature]
 
     def __iter__(self) -> Iterator[str]:
-        return chain.from_iterable(map(json.loads, self._pages))
+        return chain.from_iterable(map(_unpack, self._pages))
 
     def __len__(self) -> int:
         return sum(1 for _ in self)
+
+
+def _unpack(page: str) -> Any:
+    return json.loads(zlib.decompress(b64decode(page)).decode())
 
 
 class Prediction(NamedTuple):

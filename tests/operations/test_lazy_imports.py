@@ -34,6 +34,14 @@ def test_heavy_libraries_are_not_imported_at_startup():
     assert unused & modules_after("import bot.cli.run") == set()
 
 
+def test_holidays_are_loaded_country_by_country():
+    script = "from bot.domain.meetings.holidays import *; on(date(2027, 1, 1), ['BE'])"
+
+    countries = {e for e in modules_after(script) if "holidays.countries." in e}
+
+    assert countries == {"holidays.countries.belgium"}
+
+
 def test_table_reader_does_not_load_the_database():
     assert "sqlalchemy" not in modules_after("import bot.uploads.table_reader")
 

@@ -64,6 +64,8 @@ def compare(label, baseline, ours, aim, rank=50):
 def bench_startup(folder, _rounds):
     """Time startup until Slack is connected, five times for each bot in turn."""
     migrate.upgrade(f"sqlite:///{folder}/bench.db")
+    # Only a day's first start makes the backup, which leaves the bot larger.
+    _, after_backup = _startup_cost(folder, CONVENOR, wait=3 * TICK_SECONDS)
     runs = [
         (*_startup_cost(folder, [*BARE, *LIBRARIES]), *_startup_cost(folder, CONVENOR))
         for _ in range(5)
@@ -72,16 +74,17 @@ def bench_startup(folder, _rounds):
     print_header("with the same libraries", "bare")
     print_row("start to ready, ms", bare, ours, 1.3)
     print_row("idle memory, MB", bare_memory, memory, 1.4)
+    print_row("idle memory after a backup, MB", bare_memory, after_backup, 1.4)
     libraries = _time_python("-c", f"import {', '.join(LIBRARIES)}")
     for args in (["--help"], ["backup", "--help"]):
         elapsed = _time_python("-m", "bot", *args)
         print_row(f"convenor {' '.join(args)}, ms", libraries, elapsed, 2)
 
 
-def _startup_cost(folder, script):
+def _startup_cost(folder, script, wait=TICK_SECONDS + 2):
     with running_bot(folder, script) as (_, bot, seconds):
         # Let the bot fill its caches and run its periodic jobs.
-        time.sleep(TICK_SECONDS + 2 if script == CONVENOR else 1)
+        time.sleep(wait if script == CONVENOR else 1)
         return seconds * 1000, resident_megabytes(bot.pid)
 
 

@@ -12,6 +12,8 @@ import random
 import re
 import struct
 import tomllib
+import zlib
+from base64 import b64encode
 from collections import Counter, defaultdict
 from functools import cache
 from pathlib import Path
@@ -253,11 +255,16 @@ def stock_phrases(data):
     }
 
 
-def paginate(weights, size=16):
+def paginate(weights, size=32):
     """Pack weights as the classifier keeps them; a lookup parses one whole page."""
     items = sorted(weights.items())
     pages = (dict(items[at : at + size]) for at in range(0, len(items), size))
-    return {min(page): json.dumps(page, separators=(",", ":")) for page in pages}
+    return {min(page): pack(page) for page in pages}
+
+
+def pack(page):
+    text = json.dumps(page, separators=(",", ":"))
+    return b64encode(zlib.compress(text.encode(), 9)).decode()
 
 
 def train():
