@@ -35,7 +35,7 @@ from handlers.group.buttons import group_button
 from handlers.group.names import plain_text, slack_names
 from templates.common import forms
 from templates.meetings.cards import MeetingButton
-from templates.minutes import document, notes, preview, requests
+from templates.minutes import conflicts, document, notes, preview, requests
 from templates.minutes.buttons import MinutesButton
 from templates.minutes.notes import NotesState
 from templates.minutes.preview import DraftItemRef
@@ -59,6 +59,7 @@ def bind(on: Router) -> None:
     on.action(*preview.LINKS, handler=_choose_link)
     on.action(*preview.READINGS, handler=_choose_reading)
     on.action(preview.KEEP_EDITS, preview.USE_NOTES, handler=_choose_side)
+    on.action(conflicts.LEAVE_OUT, conflicts.KEEP_ADDED, handler=_leave_out)
     on.action(preview.DISCARD, preview.KEEP, handler=_discard)
     on.action(notes.FORWARD, handler=_forward)
 
@@ -401,6 +402,18 @@ def _choose_side(request: Request) -> None:
     prefers_edits = request.action_id == preview.KEEP_EDITS
     if merged := _merge_edits(request, ref, prefers_edits=prefers_edits):
         request.reply(preview.preview(merged), instead=True)
+
+
+def _leave_out(request: Request) -> None:
+    request, ref = _draft_target(request)
+    updated = request.run(
+        drafts.leave_out,
+        token=ref.token,
+        index=ref.item if request.action_id == conflicts.LEAVE_OUT else None,
+        names=slack_names(request),
+        compose=document.compose,
+    )
+    request.reply(preview.preview(updated), instead=True)
 
 
 def _save(request: Request) -> None:

@@ -37,8 +37,7 @@ from templates.common.options import option
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, long_date, series
 from templates.meetings.formatting import bold_title
-from templates.minutes import preview_items
-from templates.minutes.conflicts import question
+from templates.minutes import conflicts, preview_items
 from templates.minutes.live import minutes_button
 
 SAVE = "notes_save"
@@ -128,7 +127,11 @@ def preview(view: NotesPreview, *, at: int = 0) -> Post:
         )
     if draft.merged and not (draft.merged.is_settled or view.is_locked):
         meeting = section(next(_meeting(view)), change)
-        return Post.of(head, meeting, question(draft.merged), _sides(view), discard)
+        question = conflicts.question(draft.merged)
+        return Post.of(head, meeting, question, _sides(view), discard)
+    if draft.merged and draft.merged.doubtful:
+        repeats = conflicts.repeats_question(draft.merged, partial(_item_ref, view))
+        return Post.of(head, _chosen_side(view), repeats, discard)
     if draft.is_by_hand:
         head = (
             f"*Decisions and actions of M-{draft.meeting}.* Select *Edit an item* to "
@@ -411,13 +414,8 @@ def _chosen_side(view: NotesPreview) -> Content:
     if merged is None or merged.prefers_edits is None:
         return None
     keep_edits, use_notes = _sides(view)
-    if merged.prefers_edits:
-        return section(
-            "Where your notes conflict with edits, the edits stay.", use_notes
-        )
-    return section(
-        "Where your notes conflict with edits, your notes apply.", keep_edits
-    )
+    other = use_notes if merged.prefers_edits else keep_edits
+    return section(conflicts.answer(merged), other)
 
 
 def _unread(draft: NotesDraft) -> str:

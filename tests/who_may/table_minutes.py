@@ -188,6 +188,9 @@ RULES: Table = {
     "minutes.notes.drafts.merge_edits": (
         requires(WRITE, arguments=draft_args(ticks={}, names={}, compose=compose)),
     ),
+    "minutes.notes.drafts.leave_out": (
+        requires(WRITE, arguments=draft_args(index=0, names={}, compose=compose)),
+    ),
     "minutes.notes.drafts.recheck": (requires(WRITE, arguments=draft_args(ticks={})),),
     "minutes.notes.drafts.link_choices": (
         requires(

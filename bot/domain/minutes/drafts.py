@@ -275,6 +275,8 @@ class MergedEdits:
 
     ``edited`` and ``sent`` are the lines that depend on the answer. The notes' lines
     apply unless the user ``prefers_edits``, which is None until they have answered.
+    The other side has ``added`` lines that may repeat the chosen ones, and the user has
+    ``left_out`` some of them.
     """
 
     revision: int
@@ -282,6 +284,19 @@ class MergedEdits:
     edited: tuple[str, ...]
     sent: tuple[str, ...]
     prefers_edits: bool | None
+    added: tuple[str, ...] = ()
+    left_out: tuple[str, ...] = ()
+
+    @property
+    def chosen(self) -> tuple[str, ...]:
+        """The lines that apply because of the answer."""
+        return self.edited if self.prefers_edits else self.sent
+
+    @property
+    def doubtful(self) -> dict[int, str]:
+        """The added lines that are still in question, by their index."""
+        lines = enumerate(self.added)
+        return {at: line for at, line in lines if line not in self.left_out}
 
     @property
     def is_settled(self) -> bool:

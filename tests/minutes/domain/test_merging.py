@@ -2,6 +2,7 @@
 
 import pytest
 
+from bot.domain.minutes.added_lines import possible_repeats, without_lines
 from bot.domain.minutes.merging import Items, lines_only_in, merge_edits
 
 PILOT = "The pilot runs in three wards of the county hospital until May."
@@ -152,3 +153,24 @@ def test_sentence_made_a_bullet_conflicts_with_its_move_or_deletion(moved, stop)
     notes = text(PILOT, VENUE + moved)
 
     assert merge(original, text(PILOT, VENUE, bullet), notes)[0] == notes
+
+
+@pytest.mark.parametrize(("costs", "is_contested"), [(LOWER, True), (COSTS, False)])
+def test_sentence_that_has_left_its_paragraph_may_be_repeated(costs, is_contested):
+    reworded = "It is 12 per cent dearer."
+    winning = text(f"{PILOT} {costs}", "Noted.")
+    losing = text(PILOT, VENUE, "---", reworded)
+    merged = text(winning, VENUE, "---", reworded)
+
+    found = possible_repeats(f"{PILOT} {COSTS}", losing, winning, merged)
+
+    assert found == ((reworded, VENUE) if is_contested else ())
+
+
+@pytest.mark.parametrize("unwanted", ["- a", "- b", "- c"])
+def test_list_stays_a_list_without_one_line(unwanted):
+    rest = "\n".join(each for each in ("- a", "- b", "- c") if each != unwanted)
+
+    result = without_lines(text(PILOT, "- a\n- b\n- c", VENUE), [unwanted])
+
+    assert result == text(PILOT, rest, VENUE)

@@ -1,5 +1,7 @@
 """Editing the text of minutes and their lists in Slack."""
 
+import re
+
 import pytest
 
 from bot.domain.meetings import MinutesStatus
@@ -154,3 +156,21 @@ def test_conflict_with_corrected_notes_is_answered_in_one_press(group):
     group.wait_for(chair, "1 updated")
     assert "Dues" in group.minutes()[-1].body
     assert group.minutes()[-1].body.count("300 euros") == 2
+
+
+def test_line_that_may_repeat_an_edit_is_asked_about(group):
+    notes = f"It was cold at noon.\n\n{NOTES}"
+    group.save(group.paste(notes))
+    edit_notes(group, lambda text: text.replace("cold", "warm"))
+    chair = group.chair
+    added = "\n\nAt noon we all froze.\n\nPiet thanked the hosts."
+    chair.press(group.paste(NOTES + added), "Keep the edits")
+
+    question = group.wait_for(chair, "At noon we all froze")
+    token = re.search(r"\d+:[\w-]+:0", str(question.blocks))[0]
+    chair.press(question, "Leave out", value=token)
+    chair.press(group.wait_for(chair, "Left out: 1 line"), "Keep and continue")
+    group.save(group.wait_for(chair, "Save and post minutes"))
+
+    body = group.minutes()[-1].body
+    assert re.findall("warm|cold|froze|hosts", body) == ["warm", "hosts"]

@@ -17,6 +17,11 @@ from support.meetings.listed_minutes import (
 from support.meetings.monthly_minutes import after_first_minutes, owner_of, table
 
 TRIAL = "Decision: The trial will continue until June"
+REWORDINGS = [
+    (TRIAL, TRIAL.replace("June", "July"), "Decision: Testing ends in May"),
+    (SLIDES, SLIDES.replace("2 J", "9 J"), "Action: Piet Sousa to share his deck"),
+    ("Costs rose by 12 per cent.", "Costs rose by 8 per cent.", "It got dearer."),
+]
 CELLS = {
     "owner": ("room | Tallinn Health Cluster", "room | Piet Sousa"),
     "due": ("1 June", "9 June"),
@@ -240,3 +245,59 @@ def test_row_that_is_matched_by_hand_follows_the_chosen_text(group):
 
     action = group.actions()[1]
     assert (action.title, owner_of(action)) == ("Produce a brochure", "Anna Tamm")
+
+
+def moved_and_reworded(group, line, changed, reworded, *, prefers_edits):
+    """Answer in favour of a change to a line that the other side has put elsewhere."""
+    original = f"{line}\n\nWe met."
+    texts = f"{changed}\n\nWe met.", f"We met.\n\nIt rained.\n\n{reworded}"
+    edited, sent = texts if prefers_edits else reversed(texts)
+    group.save(2, original)
+    if view := group.edit(2, original, edited):
+        group.confirm(group.answer(view, 0, None))
+    return group.merge_edits(group.preview(2, sent), prefers_edits=prefers_edits)
+
+
+@pytest.mark.parametrize("prefers_edits", [False, True])
+@pytest.mark.parametrize("lines", REWORDINGS)
+def test_moved_line_in_other_words_can_be_left_out(group, lines, prefers_edits):
+    line, changed, reworded = lines
+    view = moved_and_reworded(group, *lines, prefers_edits=prefers_edits)
+    index = view.draft.merged.added.index(reworded)
+
+    group.leave_out(view, index)
+    view = group.leave_out(view, index)  # a double click
+    assert [*view.draft.merged.doubtful.values()] == ["It rained."]
+    group.confirm(group.leave_out(view, None))
+    group.save(2, view.draft.text)
+
+    assert body(group, 2).endswith(f"Notes\n\n{changed}\n\nWe met.\n\nIt rained.")
+    assert len(refs(group, 2)) == line.count(":")
+
+
+def test_added_line_stays_unless_it_is_left_out(group):
+    view = moved_and_reworded(group, *REWORDINGS[0], prefers_edits=True)
+
+    view = group.leave_out(view, None)
+    group.confirm(view)
+
+    assert not view.draft.merged.doubtful
+    assert len(refs(group, 2)) == 2
+
+
+def test_added_line_is_not_doubted_if_none_has_gone(group):
+    group.confirm(group.edit(1, "green", "blue"))
+    view = group.preview(1, f"We met.\n\n{NOTES.replace('green', 'red')}")
+
+    assert not group.merge_edits(view, prefers_edits=True).draft.merged.doubtful
+
+
+def test_answer_does_not_cover_an_edit_made_since_the_question(group):
+    group.confirm(group.edit(1, "green", "blue"))
+    view = group.preview(1, NOTES.replace("green", "red").replace("van", "car"))
+    group.confirm(group.edit(1, "a van", "a bus"))
+
+    merged = group.merge_edits(view, prefers_edits=False).draft.merged
+
+    assert not merged.is_settled
+    assert "Decision: We buy a bus" in merged.edited

@@ -83,6 +83,10 @@ class MonthlyGroup:
         options |= {"names": NAMES, "compose": document.compose, "ticks": {}}
         return self.do(drafts.merge_edits, token=view.draft.token, **options)
 
+    def leave_out(self, view, index):
+        options = {"names": NAMES, "compose": document.compose, "index": index}
+        return self.do(drafts.leave_out, token=view.draft.token, **options)
+
     def answer(self, view, index, number):
         token = view.draft.token
         return self.do(drafts.choose_link, token=token, index=index, number=number)

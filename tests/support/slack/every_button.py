@@ -153,7 +153,7 @@ _MEETING_ACTIONS = (
     "meeting_link",
 )
 _NOTES_ACTIONS = (
-    *("keep_edits", "use_notes"),
+    *("keep_edits", "use_notes", "leave_out", "keep_added"),
     "keep_records",
     *(f"reading_{number}" for number in range(5)),
     *("save", "tick", "owner", "correct", "new_item", "meeting", "previous", "next"),

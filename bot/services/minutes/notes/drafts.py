@@ -165,6 +165,32 @@ def merge_edits(
 
 
 @command(Permission.WRITE_MINUTES)
+def leave_out(
+    work: UserUnitOfWork,
+    *,
+    token: str,
+    index: int | None,
+    names: SlackNames,
+    compose: Compose,
+) -> NotesPreview:
+    """Leave out an added line that repeats a chosen one; None keeps all that remain."""
+    draft = load(work, token)
+    merged = draft.merged
+    if merged and index is None:
+        draft = replace(draft, merged=replace(merged, added=()))
+    elif merged and index in merged.doubtful:
+        draft = resends.merge_again(
+            work,
+            draft,
+            names,
+            compose,
+            prefers_edits=merged.prefers_edits,
+            left_out=(*merged.left_out, merged.added[index]),
+        )
+    return _save_and_preview(work, draft)
+
+
+@command(Permission.WRITE_MINUTES)
 def recheck(
     work: UserUnitOfWork, *, token: str, ticks: Mapping[int, bool]
 ) -> NotesPreview | None:

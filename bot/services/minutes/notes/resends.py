@@ -6,6 +6,7 @@ from functools import cache, partial
 
 from bot.domain.meetings import Attendance
 from bot.domain.minutes import MinutesSource, edits, latest_version, outcomes, resending
+from bot.domain.minutes.added_lines import possible_repeats, without_lines
 from bot.domain.minutes.drafts import MergedEdits, NotesDraft, NotesItem
 from bot.domain.minutes.imports import NotesImport
 from bot.domain.minutes.merging import Items, lines_only_in
@@ -40,6 +41,7 @@ def with_edits(
     compose: Compose,
     *,
     prefers_edits: bool | None = None,
+    left_out: tuple[str, ...] = (),
 ) -> NotesDraft:
     """Return a newly read draft as it is with the edits to its meeting's minutes."""
     if not (draft.meeting and is_outdated(work, draft)):
@@ -53,6 +55,13 @@ def with_edits(
     old = read(original).items
     known = resending.items_to_merge(old, read(edited).items, draft.items)
     merged = _merge(record, composed, known, prefers_edits=prefers_edits)
+    if prefers_edits is not None and merged.chosen:
+        sides = (composed, edited) if prefers_edits else (edited, composed)
+        added = possible_repeats(
+            *map(edits.written_part, (original, *sides, merged.body))
+        )
+        body = without_lines(merged.body, left_out)
+        merged = replace(merged, body=body, added=added, left_out=left_out)
     applied = edits.last_applied(record.versions)[-1]
     source = NotesImport(
         is_template=draft.is_template, prepared_at=prepared_at(draft.text)
@@ -116,10 +125,15 @@ def merge_again(
     compose: Compose,
     *,
     prefers_edits: bool | None = None,
+    left_out: tuple[str, ...] = (),
 ) -> NotesDraft:
     """Read a draft's notes again, keeping the user's changes to its items."""
+    if is_outdated(work, old):  # the answer was about other conflicts
+        prefers_edits = None
     new = parser.read(work, old.text, names=names, held=old.meeting, part=0)
-    new = with_edits(work, new, names, compose, prefers_edits=prefers_edits)
+    new = with_edits(
+        work, new, names, compose, prefers_edits=prefers_edits, left_out=left_out
+    )
     ticks = {(each.ref, each.is_reversal): each.selected for each in old.approvals}
     if prefers_edits is not None:  # the answer may be about a "Yes" or "No"
         ticks = {}
