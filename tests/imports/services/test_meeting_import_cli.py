@@ -1,7 +1,7 @@
 """`convenor meeting import`, as an operator runs it."""
 
 import json
-from datetime import datetime
+from datetime import datetime, timedelta
 
 import pytest
 from typer.testing import CliRunner
@@ -13,6 +13,7 @@ from storage.actions import records as actions
 from storage.meetings import records as meetings
 
 from support.meetings.factories_meetings import make_meeting
+from support.meetings.monthly_minutes import after_first_minutes
 from support.people import Group
 
 NOTES = """Monthly call, 10 March 2026
@@ -162,3 +163,15 @@ def test_template_is_written_once_and_can_be_imported(group, run, sqlite_url, tm
 
     decisions = json.loads(run(file.read_text(), "--json").stdout)["decisions"]
     assert decisions == [{"text": "We stay", "selected": True}]
+
+
+def test_preview_warns_of_edits_that_the_notes_replace(
+    sqlite_database, run, time_machine
+):
+    group = after_first_minutes(sqlite_database, "The logo is green.")
+    group.edit(1, "green", "blue")
+    time_machine.move_to(group.record(1).meeting.starts_at + timedelta(days=1))
+
+    result = run("The logo is red.", "--meeting", "M-1", "--dry-run")
+
+    assert "These notes replace 1 edited line." in result.output
