@@ -29,7 +29,7 @@ from bot.domain.whitepaper.editors_check import (
     former_records,
     printed_texts,
 )
-from bot.domain.whitepaper.editors_check.origins import wrong_origins
+from bot.domain.whitepaper.editors_check.country_lists import wrong_origins
 from bot.domain.whitepaper.editors_check.outdated_prose import RecordHistory
 from bot.domain.whitepaper.editors_check.sources import Source, SourceIndex
 from bot.domain.whitepaper.models import (
