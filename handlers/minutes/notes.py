@@ -59,7 +59,8 @@ def bind(on: Router) -> None:
     on.action(*preview.LINKS, handler=_choose_link)
     on.action(*preview.READINGS, handler=_choose_reading)
     on.action(preview.KEEP_EDITS, preview.USE_NOTES, handler=_choose_side)
-    on.action(conflicts.LEAVE_OUT, conflicts.KEEP_ADDED, handler=_leave_out)
+    on.action(conflicts.APPLY, conflicts.SKIP, handler=_choose_change)
+    on.action(conflicts.REVIEW, conflicts.BACK, handler=_review_changes)
     on.action(preview.DISCARD, preview.KEEP, handler=_discard)
     on.action(notes.FORWARD, handler=_forward)
 
@@ -404,15 +405,23 @@ def _choose_side(request: Request) -> None:
         request.reply(preview.preview(merged), instead=True)
 
 
-def _leave_out(request: Request) -> None:
+def _choose_change(request: Request) -> None:
     request, ref = _draft_target(request)
     updated = request.run(
-        drafts.leave_out,
+        drafts.choose_change,
         token=ref.token,
-        index=ref.item if request.action_id == conflicts.LEAVE_OUT else None,
+        index=ref.item,
+        is_wanted=request.action_id == conflicts.APPLY,
         names=slack_names(request),
         compose=document.compose,
     )
+    request.reply(preview.preview(updated), instead=True)
+
+
+def _review_changes(request: Request) -> None:
+    request, ref = _draft_target(request)
+    _sync_checkboxes(request, ref)
+    updated = request.run(drafts.review_changes, token=ref.token, start=ref.item)
     request.reply(preview.preview(updated), instead=True)
 
 

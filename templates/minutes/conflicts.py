@@ -1,26 +1,32 @@
 """The questions about lines that an edit and corrected notes have both changed."""
 
 from collections.abc import Callable, Iterator, Sequence
+from itertools import groupby
 
+from bot.domain.common import sentences
 from bot.domain.minutes.drafts import MergedEdits
+from bot.domain.minutes.merging import LineChange
 from templates.common.messages import Content, button, section
 from templates.common.text import truncate
-from templates.common.words import count
 from templates.minutes.document import to_mrkdwn
 
-LEAVE_OUT = "notes_leave_out"
-KEEP_ADDED = "notes_keep_added"
+APPLY = "notes_apply_change"
+SKIP = "notes_skip_change"
+REVIEW = "notes_review_changes"
+BACK = "notes_earlier_changes"
 # Both sides together stay below Slack's 13,000 characters.
 _MAX_LINES = 10
 _MAX_SIDE = 4000
 _MAX_LINE = 2000
+_PAGE_SIZE = 7
+_MAX_QUOTE = 650
 
 
 def question(merged: MergedEdits) -> Iterator[str]:
     """Quote both versions, and ask which should apply."""
     yield (
         "These minutes have been edited in places that your notes also change. *Which "
-        "version should apply there?* All other changes are kept either way."
+        "version should apply there?* You can then check any other changes one by one."
     )
     sides = [
         ("If you keep the edits:", merged.edited),
@@ -30,45 +36,58 @@ def question(merged: MergedEdits) -> Iterator[str]:
         yield from _side(title, lines)
 
 
-def repeats_question(
-    merged: MergedEdits, ref_of: Callable[[int], object]
-) -> Iterator[Content]:
-    """Ask whether an added line repeats the chosen ones; ``ref_of`` makes its value."""
-    yield from _side("You chose:", merged.chosen)
-    source = "Your notes" if merged.prefers_edits else "The edits"
-    yield (
-        f"{source} also add the text below. *Is any of it another version of what you "
-        "chose?* If so, leave it out, or the minutes will have both."
-    )
-    lines = list(merged.doubtful.values())
-    for index, quote in zip(merged.doubtful, _quotes(lines), strict=False):
-        yield section(quote, button("Leave out", LEAVE_OUT, ref_of(index)))
-    yield from _remainder(lines)
-    yield button("Keep and continue", KEEP_ADDED, ref_of(0), style="primary")
-
-
-def answer(merged: MergedEdits) -> str:
-    """Say what the user has answered so far."""
-    outcome = "the edits stay" if merged.prefers_edits else "your notes apply"
-    text = f"Where your notes conflict with edits, {outcome}."
-    if merged.left_out:
-        text += f" Left out: {count(len(merged.left_out), 'line')}."
-    return text
-
-
 def _side(title: str, lines: Sequence[str]) -> Iterator[str]:
-    yield f"*{title}*" if lines else f"*{title}* that text is left out."
-    yield from _quotes(lines)
-    yield from _remainder(lines)
-
-
-def _quotes(lines: Sequence[str]) -> Iterator[str]:
     shown = lines[:_MAX_LINES]
+    yield f"*{title}*" if shown else f"*{title}* that text is removed from its place."
     for line in shown:
         limit = min(_MAX_LINE, _MAX_SIDE // len(shown))
         yield f"> {truncate(to_mrkdwn(line), limit)}"
-
-
-def _remainder(lines: Sequence[str]) -> Iterator[str]:
     if rest := lines[_MAX_LINES:]:
         yield f"…and {len(rest)} more."
+
+
+def review(merged: MergedEdits, ref_of: Callable[[int], object]) -> Iterator[Content]:
+    """List a page of the other side's changes; ``ref_of`` makes a button's value."""
+    start = merged.reviewed
+    end = min(start + _PAGE_SIZE, len(merged.changes))
+    source = "your notes" if merged.prefers_edits else "the edits"
+    yield (
+        f"*Changes from {source}* ({start + 1} to {end} of {len(merged.changes)}). "
+        "Skip any that repeat or contradict the version you chose, and apply any that "
+        "you still want."
+    )
+    for index, change in enumerate(merged.changes[start:end], start):
+        state = ":no_entry_sign: *Skipped.*"
+        switch = button("Apply", APPLY, ref_of(index))
+        if merged.is_applied(change):
+            state = ":white_check_mark: *Applied.*"
+            switch = button("Skip", SKIP, ref_of(index))
+        yield section(f"{state} {_describe(change)}", switch)
+    yield button("Continue", REVIEW, ref_of(end), style="primary")
+    if start:
+        yield button("Back", BACK, ref_of(max(0, start - _PAGE_SIZE)))
+
+
+def _describe(change: LineChange) -> str:
+    before = _quote(change.before, change.after)
+    after = _quote(change.after, change.before)
+    if not change.before:
+        return f"Add:\n{after}"
+    if not change.after:
+        return f"Delete:\n{before}"
+    return f"Replace:\n{before}\nwith:\n{after}"
+
+
+def _quote(line: str, other: str) -> str:
+    """Quote a line; of a long one, only the sentences that the other version lacks."""
+    if len(line) > _MAX_QUOTE:
+        parts = ("…" if each in other else each for each in sentences.split(line))
+        line = " ".join(part for part, _ in groupby(parts))
+    return f"> {truncate(to_mrkdwn(line), _MAX_QUOTE)}"
+
+
+def answer(merged: MergedEdits) -> str:
+    """Say what the user has answered."""
+    outcome = "the edits stay" if merged.prefers_edits else "your notes apply"
+    exception = ", unless you chose otherwise for a line" if merged.switched else ""
+    return f"Where your notes conflict with edits, {outcome}{exception}."

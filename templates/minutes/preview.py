@@ -129,9 +129,9 @@ def preview(view: NotesPreview, *, at: int = 0) -> Post:
         meeting = section(next(_meeting(view)), change)
         question = conflicts.question(draft.merged)
         return Post.of(head, meeting, question, _sides(view), discard)
-    if draft.merged and draft.merged.doubtful:
-        repeats = conflicts.repeats_question(draft.merged, partial(_item_ref, view))
-        return Post.of(head, _chosen_side(view), repeats, discard)
+    if draft.merged and draft.merged.changes[draft.merged.reviewed :]:
+        changes = conflicts.review(draft.merged, partial(_item_ref, view))
+        return Post.of(head, next(_meeting(view)), _chosen_side(view), changes, discard)
     if draft.is_by_hand:
         head = (
             f"*Decisions and actions of M-{draft.meeting}.* Select *Edit an item* to "
@@ -415,7 +415,9 @@ def _chosen_side(view: NotesPreview) -> Content:
         return None
     keep_edits, use_notes = _sides(view)
     other = use_notes if merged.prefers_edits else keep_edits
-    return section(conflicts.answer(merged), other)
+    back = button("Review changes", conflicts.REVIEW, _item_ref(view, 0))
+    is_reviewed = 0 < len(merged.changes) <= merged.reviewed
+    return section(conflicts.answer(merged), back if is_reviewed else other)
 
 
 def _unread(draft: NotesDraft) -> str:

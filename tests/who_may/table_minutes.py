@@ -188,8 +188,14 @@ RULES: Table = {
     "minutes.notes.drafts.merge_edits": (
         requires(WRITE, arguments=draft_args(ticks={}, names={}, compose=compose)),
     ),
-    "minutes.notes.drafts.leave_out": (
-        requires(WRITE, arguments=draft_args(index=0, names={}, compose=compose)),
+    "minutes.notes.drafts.choose_change": (
+        requires(
+            WRITE,
+            arguments=draft_args(index=0, is_wanted=True, names={}, compose=compose),
+        ),
+    ),
+    "minutes.notes.drafts.review_changes": (
+        requires(WRITE, arguments=draft_args(start=0)),
     ),
     "minutes.notes.drafts.recheck": (requires(WRITE, arguments=draft_args(ticks={})),),
     "minutes.notes.drafts.link_choices": (

@@ -9,6 +9,7 @@ from bot.domain.meetings import Attendance, Decision, Meeting, MinutesStatus
 from bot.domain.minutes.approvals import Approval, states_adoption
 from bot.domain.minutes.imports import ImportedItem, ItemValues
 from bot.domain.minutes.imports import NotesItemKind as NotesItemKind  # noqa: PLC0414
+from bot.domain.minutes.merging import LineChange
 from bot.domain.minutes.models import MinutesSource
 from bot.domain.minutes.notes import ParsedNotes, TextKind, match_existing
 
@@ -275,8 +276,8 @@ class MergedEdits:
 
     ``edited`` and ``sent`` are the lines that depend on the answer. The notes' lines
     apply unless the user ``prefers_edits``, which is None until they have answered.
-    The other side has ``added`` lines that may repeat the chosen ones, and the user has
-    ``left_out`` some of them.
+    They then check the other side's ``changes``: they have ``reviewed`` so many, and
+    ``switched`` some from their default.
     """
 
     revision: int
@@ -284,19 +285,13 @@ class MergedEdits:
     edited: tuple[str, ...]
     sent: tuple[str, ...]
     prefers_edits: bool | None
-    added: tuple[str, ...] = ()
-    left_out: tuple[str, ...] = ()
+    changes: tuple[LineChange, ...] = ()
+    switched: tuple[LineChange, ...] = ()
+    reviewed: int = 0
 
-    @property
-    def chosen(self) -> tuple[str, ...]:
-        """The lines that apply because of the answer."""
-        return self.edited if self.prefers_edits else self.sent
-
-    @property
-    def doubtful(self) -> dict[int, str]:
-        """The added lines that are still in question, by their index."""
-        lines = enumerate(self.added)
-        return {at: line for at, line in lines if line not in self.left_out}
+    def is_applied(self, change: LineChange) -> bool:
+        """Whether the body has one of the changes."""
+        return change.is_default != (change in self.switched)
 
     @property
     def is_settled(self) -> bool:
@@ -306,7 +301,11 @@ class MergedEdits:
     @property
     def replaced_edits(self) -> int:
         """The number of edited or deleted lines that the notes overrule."""
-        return 0 if self.prefers_edits else max(len(self.edited), len(self.sent))
+        if self.prefers_edits:
+            return 0
+        if self.switched:
+            return sum(not self.is_applied(each) for each in self.changes)
+        return max(len(self.edited), len(self.sent))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -8,7 +8,7 @@ from bot.domain.common.comparing.merging import merge_texts
 from bot.domain.minutes import lists
 from bot.domain.minutes.ancestry import Restored, ancestry_of
 from bot.domain.minutes.imports import ImportedItem, NotesImport
-from bot.domain.minutes.merging import Items, merge_edits
+from bot.domain.minutes.merging import Items, Merge, merge_edits
 from bot.domain.minutes.models import (
     LATER_ADDITIONS,
     MinutesSource,
@@ -71,22 +71,25 @@ def _ancestry(versions: Sequence[MinutesVersion]) -> list[MinutesVersion]:
 
 
 def with_edits(
-    composed: str,
-    versions: Sequence[MinutesVersion],
-    items: Items | None = None,
-    *,
-    prefers_edits: bool = False,
+    composed: str, versions: Sequence[MinutesVersion], *, prefers_edits: bool = False
 ) -> str:
     """Carry edits over to newly composed minutes, which by default win any conflict."""
     texts = edited_text(versions)
     if texts is None:
         return composed
+    merged = merge_of(composed, texts, Items(), prefers_edits=prefers_edits).result()
+    return with_records_of(merged, composed, edited=texts[1])
+
+
+def merge_of(
+    composed: str, texts: tuple[str, str], items: Items, *, prefers_edits: bool
+) -> Merge:
+    """Merge composed minutes with the original and edited ones, without the records."""
     original, edited, text = (_split_slack_notes(e)[0] for e in (*texts, composed))
     if attendance_of(edited) != attendance_of(original):  # the record has followed
         original = with_attendance_of(original, text)
     losing, winning = (text, edited) if prefers_edits else (edited, text)
-    merged = merge_edits(original, losing, winning, items or Items())
-    return with_records_of(merged, composed, edited=texts[1])
+    return merge_edits(original, losing, winning, items)
 
 
 def with_records_of(body: str, composed: str, edited: str) -> str:

@@ -3,14 +3,15 @@
 Words are only merged between two versions of one line, so no edit can pass to another.
 Wherever else both have changed the same lines, the notes apply. With the two texts
 swapped, the edits apply, so the difference between both results is what conflicts.
+Only a person can tell which other lines belong to a conflict, so each can be switched.
 """
 
 import re
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from enum import IntEnum, auto
-from itertools import pairwise
+from itertools import pairwise, takewhile
 
 from bot.domain.common import sentences
 from bot.domain.common.comparing.diff import changed_ranges
@@ -51,8 +52,18 @@ class Items:
     removed: frozenset[str] = frozenset()
 
 
-def merge_edits(original: str, edited: str, text: str, items: Items) -> str:
-    """Return a text with the edits that were made to the original."""
+@dataclass(frozen=True, slots=True, kw_only=True)
+class LineChange:
+    """A line without and with its edit, and whether that applies unless switched."""
+
+    key: int
+    before: str
+    after: str
+    is_default: bool
+
+
+def merge_edits(original: str, edited: str, text: str, items: Items) -> "Merge":
+    """Merge a text with the edits that were made to the original."""
     texts = original, edited, text
     before, after, new = (read_lines(each, items.wordings) for each in texts)
     base = dict(enumerate(before))
@@ -61,7 +72,7 @@ def merge_edits(original: str, edited: str, text: str, items: Items) -> str:
     origins |= _added_twice(after, origins, notes, base)
     edit = _keyed(after, origins, first=len(before) + len(new))
     edit = _without_repeats(edit, notes, base)
-    return _Merge(base, edit, notes, items).result()
+    return Merge(base, edit, notes, items)
 
 
 def lines_only_in(text: str, other: str) -> tuple[str, ...]:
@@ -117,21 +128,59 @@ def _sentences(lines: _Lines) -> dict[str, int]:
 
 
 @dataclass(frozen=True, slots=True)
-class _Merge:
+class Merge:
+    """The lines of the original, edited and new text."""
+
     base: _Lines
     edit: _Lines
     notes: _Lines
     items: Items
 
-    def result(self) -> str:
-        overruled = {*self._overruled_rewrites(), *self._overruled_moves()}
-        texts = {key: self._line(key, overruled) for key in self._order()}
+    def result(self, switched: Collection[LineChange] = ()) -> str:
+        """Return the merged text, with some changes the opposite of their default."""
+        texts = self._default_texts()
+        for change in set(self._changes(texts)).intersection(switched):
+            texts[change.key] = change.before if change.is_default else change.after
+        lines = self.edit | self.notes
+        for key, rows in self._table_heads().items():
+            texts[key] = lines[key].text if any(map(texts.get, rows)) else ""
         return self._joined(texts)
+
+    def changes(self) -> tuple[LineChange, ...]:
+        """Return every edit that the notes lack, in the order of the text."""
+        return tuple(self._changes(self._default_texts()))
+
+    def _changes(self, texts: Mapping[int, str]) -> Iterator[LineChange]:
+        heads = self._table_heads()
+        for key, merged in texts.items():
+            old, edited, new = self._versions(key)
+            if edited not in {old, new} and key not in heads:
+                is_default = merged != new
+                after = merged if is_default else edited
+                yield LineChange(
+                    key=key, before=new, after=after, is_default=is_default
+                )
+
+    def _table_heads(self) -> dict[int, list[int]]:
+        """Return the rows under each header and rule that only one text has."""
+        heads = {}
+        for lines, others in ((self.edit, self.notes), (self.notes, self.edit)):
+            for header, rule, *rows in _tables(lines):
+                if rows and header not in others and rule not in others:
+                    heads[header] = heads[rule] = rows
+        return heads
+
+    def _default_texts(self) -> dict[int, str]:
+        overruled = {*self._overruled_rewrites(), *self._overruled_moves()}
+        return {key: self._line(key, overruled) for key in self._order()}
+
+    def _versions(self, key: int) -> list[str]:
+        texts = self.base, self.edit, self.notes
+        return [lines[key].text if key in lines else "" for lines in texts]
 
     def _line(self, key: int, overruled: set[int]) -> str:
         """Return a line's merged text, which is empty if it is deleted."""
-        texts = self.base, self.edit, self.notes
-        old, edited, new = (lines[key].text if key in lines else "" for lines in texts)
+        old, edited, new = self._versions(key)
         if edited in {old, new} or key in overruled:
             return new
         if new == old:
@@ -206,6 +255,18 @@ class _Merge:
             usual = _gap_between(lines[above], lines[key])
             parts += [gaps.get((above, key), usual), texts[key]]
         return "".join(parts)
+
+
+def _tables(lines: _Lines) -> Iterator[list[int]]:
+    """Yield the keys of each table's header, rule and rows."""
+
+    def is_row(key: int) -> bool:
+        return lines[key].text.startswith("|") and _PARAGRAPH not in lines[key].gap
+
+    keys = list(lines)
+    for at, (header, rule) in enumerate(pairwise(keys)):
+        if is_row(rule) and "--" in lines[rule].text and not lines[rule].words:
+            yield [header, *takewhile(is_row, keys[at + 1 :])]
 
 
 def _merge_line(old: str, edited: str, new: str) -> str:

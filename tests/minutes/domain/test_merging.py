@@ -2,7 +2,6 @@
 
 import pytest
 
-from bot.domain.minutes.added_lines import possible_repeats, without_lines
 from bot.domain.minutes.merging import Items, lines_only_in, merge_edits
 
 PILOT = "The pilot runs in three wards of the county hospital until May."
@@ -19,8 +18,10 @@ def text(*paragraphs):
 
 def merge(original, edited, notes):
     """Return the merged text, and the lines that only the opposite merge has."""
-    body = merge_edits(original, edited, notes, Items())
-    return body, lines_only_in(merge_edits(original, notes, edited, Items()), body)
+    body = merge_edits(original, edited, notes, Items()).result()
+    return body, lines_only_in(
+        merge_edits(original, notes, edited, Items()).result(), body
+    )
 
 
 @pytest.mark.parametrize("is_swapped", [False, True])
@@ -155,22 +156,29 @@ def test_sentence_made_a_bullet_conflicts_with_its_move_or_deletion(moved, stop)
     assert merge(original, text(PILOT, VENUE, bullet), notes)[0] == notes
 
 
-@pytest.mark.parametrize(("costs", "is_contested"), [(LOWER, True), (COSTS, False)])
-def test_sentence_that_has_left_its_paragraph_may_be_repeated(costs, is_contested):
-    reworded = "It is 12 per cent dearer."
-    winning = text(f"{PILOT} {costs}", "Noted.")
-    losing = text(PILOT, VENUE, "---", reworded)
-    merged = text(winning, VENUE, "---", reworded)
+def test_new_table_has_its_header_as_long_as_it_has_a_row():
+    merged = merge_edits(COSTS, f"{TABLE}\n{ROW}", LOWER, Items())
+    _, room, _ = merged.changes()
 
-    found = possible_repeats(f"{PILOT} {COSTS}", losing, winning, merged)
-
-    assert found == ((reworded, VENUE) if is_contested else ())
+    assert merged.result() == LOWER
+    assert merged.result([room]) == text(LOWER, TABLE)
 
 
-@pytest.mark.parametrize("unwanted", ["- a", "- b", "- c"])
-def test_list_stays_a_list_without_one_line(unwanted):
-    rest = "\n".join(each for each in ("- a", "- b", "- c") if each != unwanted)
+def test_row_that_is_kept_from_a_deleted_table_keeps_its_header():
+    merged = merge_edits(
+        text(COSTS, f"{TABLE}\n{ROW}"), COSTS, text(LOWER, f"{TABLE}\n{ROW}"), Items()
+    )
+    room, _ = merged.changes()
 
-    result = without_lines(text(PILOT, "- a\n- b\n- c", VENUE), [unwanted])
+    assert merged.result() == LOWER
+    assert merged.result([room]) == text(LOWER, TABLE)
 
-    assert result == text(PILOT, rest, VENUE)
+
+def test_skipping_every_change_leaves_the_chosen_text():
+    chosen = text(f"{PILOT} {LOWER}", VENUE)
+    other = text(PILOT, f"{VENUE} It got dearer.", TABLE)
+    merged = merge_edits(text(f"{PILOT} {COSTS}", VENUE), other, chosen, Items())
+
+    applied = [change for change in merged.changes() if change.is_default]
+
+    assert merged.result(applied) == chosen != merged.result()

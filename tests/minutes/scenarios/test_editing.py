@@ -143,7 +143,7 @@ def test_edited_attendance_is_saved_and_restored(group):
     assert group.meeting().attendance.present == first
 
 
-def test_conflict_with_corrected_notes_is_answered_in_one_press(group):
+def test_conflict_with_corrected_notes_is_asked_about(group):
     edit_notes(group, lambda text: text.replace("Fees", "Dues"))
     chair = group.chair
     question = group.paste(NOTES.replace("Fees", "Costs").replace("250", "300"))
@@ -151,26 +151,28 @@ def test_conflict_with_corrected_notes_is_answered_in_one_press(group):
 
     chair.press(question, "Use my notes")
     chair.press(group.wait_for(chair, "your notes apply"), "Keep the edits")
-    chair.press(group.wait_for(chair, "the edits stay"), "Save and post minutes")
+    chair.press(group.wait_for(chair, "the edits stay"), "Continue")
+    chair.press(group.wait_for(chair, "Review changes"), "Save and post minutes")
 
     group.wait_for(chair, "1 updated")
     assert "Dues" in group.minutes()[-1].body
     assert group.minutes()[-1].body.count("300 euros") == 2
 
 
-def test_line_that_may_repeat_an_edit_is_asked_about(group):
-    notes = f"It was cold at noon.\n\n{NOTES}"
-    group.save(group.paste(notes))
+def test_other_changes_are_reviewed_page_by_page(group):
+    long = " ".join(f"Ward {number} is ready." for number in range(60))
+    group.save(group.paste(f"It was cold at noon.\n\n{NOTES}\n{long}"))
     edit_notes(group, lambda text: text.replace("cold", "warm"))
     chair = group.chair
-    added = "\n\nAt noon we all froze.\n\nPiet thanked the hosts."
-    chair.press(group.paste(NOTES + added), "Keep the edits")
+    added = "".join(f"Guest {number} thanked us.\n\n" for number in range(6))
+    chair.press(group.paste(f"{NOTES}\n{added}{long} We froze."), "Keep the edits")
 
-    question = group.wait_for(chair, "At noon we all froze")
-    token = re.search(r"\d+:[\w-]+:0", str(question.blocks))[0]
-    chair.press(question, "Leave out", value=token)
-    chair.press(group.wait_for(chair, "Left out: 1 line"), "Keep and continue")
-    group.save(group.wait_for(chair, "Save and post minutes"))
+    chair.press(group.wait_for(chair, "1 to 7 of 8"), "Continue")
+    chair.press(group.wait_for(chair, "We froze"), "Skip")
+    chair.press(group.wait_for(chair, "unless you chose otherwise"), "Back")
+    chair.press(group.wait_for(chair, "1 to 7 of 8"), "Continue")
+    chair.press(group.wait_for(chair, "8 to 8 of 8"), "Continue")
+    group.save(group.wait_for(chair, "Review changes"))
 
     body = group.minutes()[-1].body
-    assert re.findall("warm|cold|froze|hosts", body) == ["warm", "hosts"]
+    assert re.findall("warm|cold|froze|Guest 5", body) == ["warm", "Guest 5"]

@@ -71,19 +71,43 @@ def save(group, view):
     return group.confirm(view)
 
 
-def test_lines_keep_their_own_changes(database, seed):
-    chance = random.Random(seed)  # noqa: S311 - not for secrets
+def edit_and_resend(group, chance):
+    """Return the original, edited and resent lines, and the preview of the last."""
     original = {form: values(chance) for form in chance.sample(FORMS, 5)}
     edited = changed(chance, original)
     resent = changed(chance, original)
     gap = chance.choice(["  \n", "\n\n"])
     texts = [gap.join(written(each)) for each in (original, edited, resent)]
-    group = MonthlyGroup(database, 1)
     group.save(1, texts[0])
     if view := group.edit(1, texts[0], texts[1]):
         save(group, view)
+    print(*texts, sep="\n-----\n")  # noqa: T201 - shown on failure
+    return original, edited, resent, group.preview(1, texts[2])
 
-    view = group.preview(1, texts[2])
+
+def test_records_follow_any_choice_of_changes(database, seed):
+    chance = random.Random(seed)  # noqa: S311 - not for secrets
+    group = MonthlyGroup(database, 1)
+    *_, view = edit_and_resend(group, chance)
+    view = group.merge_edits(view, prefers_edits=chance.random() < 0.5)
+
+    expected = set()
+    for at, change in enumerate(view.draft.merged.changes if view.draft.merged else ()):
+        is_wanted = chance.random() < 0.5
+        view = group.choose_change(view, at, is_wanted=is_wanted)
+        expected.add(change.after if is_wanted else change.before)
+    save(group, view)
+
+    lines = re.findall(r"(?m)^\w.*\S", edits.written_text(group.record(1).newest.body))
+    assert expected <= {"", *lines}
+    assert {each for each in lines if ":" in each} == set(recorded(group))
+
+
+def test_lines_keep_their_own_changes(database, seed):
+    chance = random.Random(seed)  # noqa: S311 - not for secrets
+    group = MonthlyGroup(database, 1)
+    original, edited, resent, view = edit_and_resend(group, chance)
+
     is_asked = view.draft.merged and not view.draft.merged.is_settled
     prefers_edits = chance.random() < 0.5
     quoted = []
@@ -93,7 +117,6 @@ def test_lines_keep_their_own_changes(database, seed):
     save(group, view)
 
     text = edits.written_text(group.record(1).newest.body)
-    print(*texts, text, sep="\n-----\n")  # noqa: T201 - shown on failure
     lines = re.findall(r"(?m)^\w.*\S", text)
     found = {form: re.findall(form.format(who=".*", day=".*"), text) for form in FORMS}
     assert sorted(lines) == sorted(chain(*found.values())), "spliced"

@@ -247,6 +247,13 @@ def test_row_that_is_matched_by_hand_follows_the_chosen_text(group):
     assert (action.title, owner_of(action)) == ("Produce a brochure", "Anna Tamm")
 
 
+def choose(group, view, words, *, is_wanted):
+    """Apply or skip the change that brings these words."""
+    changes = enumerate(view.draft.merged.changes)
+    (index,) = (at for at, change in changes if words in change.after)
+    return group.choose_change(view, index, is_wanted=is_wanted)
+
+
 def moved_and_reworded(group, line, changed, reworded, *, prefers_edits):
     """Answer in favour of a change to a line that the other side has put elsewhere."""
     original = f"{line}\n\nWe met."
@@ -260,36 +267,52 @@ def moved_and_reworded(group, line, changed, reworded, *, prefers_edits):
 
 @pytest.mark.parametrize("prefers_edits", [False, True])
 @pytest.mark.parametrize("lines", REWORDINGS)
-def test_moved_line_in_other_words_can_be_left_out(group, lines, prefers_edits):
+def test_moved_line_in_other_words_can_be_skipped(group, lines, prefers_edits):
     line, changed, reworded = lines
     view = moved_and_reworded(group, *lines, prefers_edits=prefers_edits)
-    index = view.draft.merged.added.index(reworded)
 
-    group.leave_out(view, index)
-    view = group.leave_out(view, index)  # a double click
-    assert [*view.draft.merged.doubtful.values()] == ["It rained."]
-    group.confirm(group.leave_out(view, None))
+    for _ in range(2):  # a double click
+        view = choose(group, view, reworded, is_wanted=False)
+    group.confirm(view)
     group.save(2, view.draft.text)
 
     assert body(group, 2).endswith(f"Notes\n\n{changed}\n\nWe met.\n\nIt rained.")
     assert len(refs(group, 2)) == line.count(":")
 
 
-def test_added_line_stays_unless_it_is_left_out(group):
-    view = moved_and_reworded(group, *REWORDINGS[0], prefers_edits=True)
+def test_new_action_in_the_place_of_a_moved_one_can_be_applied(group):
+    hotel = "Action: Anna Tamm to find a hotel by 5 July 2027"
+    group.save(2, f"{SLIDES}\n\nWe met.")
+    group.confirm(group.edit(2, "2 June", "9 June"))
+    view = group.preview(2, f"{hotel}\n\nWe met.\n\n{REWORDINGS[1][2]}")
+    view = group.merge_edits(view, prefers_edits=True)
 
-    view = group.leave_out(view, None)
-    group.confirm(view)
+    view = choose(group, view, "hotel", is_wanted=True)
+    group.confirm(choose(group, view, "deck", is_wanted=False))
 
-    assert not view.draft.merged.doubtful
-    assert len(refs(group, 2)) == 2
+    listed = [(each.title, each.due_on.day) for each in group.actions()[1:]]
+    assert listed == [("Send the slides", 9), ("Find a hotel", 5)]
 
 
-def test_added_line_is_not_doubted_if_none_has_gone(group):
+@pytest.mark.parametrize("prefers_edits", [False, True])
+def test_each_conflict_can_have_its_own_answer(group, prefers_edits):
     group.confirm(group.edit(1, "green", "blue"))
-    view = group.preview(1, f"We met.\n\n{NOTES.replace('green', 'red')}")
+    group.confirm(group.edit(1, "a van", "a bus"))
+    view = group.preview(1, NOTES.replace("green", "red").replace("van", "car"))
+    view = group.merge_edits(view, prefers_edits=prefers_edits)
 
-    assert not group.merge_edits(view, prefers_edits=True).draft.merged.doubtful
+    view = choose(group, view, "car" if prefers_edits else "blue", is_wanted=True)
+
+    assert group.confirm(view).replaced_edits == (0 if prefers_edits else 1)
+    texts = [each.decision.text for each in group.record(1).decisions]
+    assert texts == ["The logo is blue", "We buy a car"]
+
+
+def test_single_change_needs_no_review(group):
+    group.confirm(group.edit(1, "green", "blue"))
+    view = group.preview(1, NOTES.replace("green", "red"))
+
+    assert not group.merge_edits(view, prefers_edits=True).draft.merged.changes
 
 
 def test_answer_does_not_cover_an_edit_made_since_the_question(group):

@@ -671,7 +671,7 @@ def test_question_quotes_a_deleted_line_and_its_new_version(group):
 
     view = group.preview(2, "We met.\n\nThe R&D budget was discussed in brief.")
 
-    assert "keep the edits:* that text is left out." in shown(view)
+    assert "keep the edits:* that text is removed from its place." in shown(view)
     assert "> The R&amp;D budget was discussed in brief." in shown(view)
     assert "Save and post" not in shown(view)
 

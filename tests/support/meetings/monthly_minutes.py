@@ -83,9 +83,9 @@ class MonthlyGroup:
         options |= {"names": NAMES, "compose": document.compose, "ticks": {}}
         return self.do(drafts.merge_edits, token=view.draft.token, **options)
 
-    def leave_out(self, view, index):
-        options = {"names": NAMES, "compose": document.compose, "index": index}
-        return self.do(drafts.leave_out, token=view.draft.token, **options)
+    def choose_change(self, view, index, **options):
+        options |= {"names": NAMES, "compose": document.compose, "index": index}
+        return self.do(drafts.choose_change, token=view.draft.token, **options)
 
     def answer(self, view, index, number):
         token = view.draft.token

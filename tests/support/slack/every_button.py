@@ -153,7 +153,8 @@ _MEETING_ACTIONS = (
     "meeting_link",
 )
 _NOTES_ACTIONS = (
-    *("keep_edits", "use_notes", "leave_out", "keep_added"),
+    *("keep_edits", "use_notes"),
+    *("apply_change", "skip_change", "review_changes", "earlier_changes"),
     "keep_records",
     *(f"reading_{number}" for number in range(5)),
     *("save", "tick", "owner", "correct", "new_item", "meeting", "previous", "next"),

@@ -165,29 +165,43 @@ def merge_edits(
 
 
 @command(Permission.WRITE_MINUTES)
-def leave_out(
+def choose_change(
     work: UserUnitOfWork,
     *,
     token: str,
-    index: int | None,
+    index: int,
+    is_wanted: bool,
     names: SlackNames,
     compose: Compose,
 ) -> NotesPreview:
-    """Leave out an added line that repeats a chosen one; None keeps all that remain."""
+    """Apply or skip one change of the side that has lost a conflict. Idempotent."""
     draft = load(work, token)
     merged = draft.merged
-    if merged and index is None:
-        draft = replace(draft, merged=replace(merged, added=()))
-    elif merged and index in merged.doubtful:
-        draft = resends.merge_again(
-            work,
-            draft,
-            names,
-            compose,
-            prefers_edits=merged.prefers_edits,
-            left_out=(*merged.left_out, merged.added[index]),
-        )
-    return _save_and_preview(work, draft)
+    if merged is None or index not in range(len(merged.changes)):
+        return preview_of(work, draft)
+    change = merged.changes[index]
+    switched = tuple(each for each in merged.switched if each != change)
+    if is_wanted != change.is_default:
+        switched += (change,)
+    draft = resends.merge_again(
+        work,
+        draft,
+        names,
+        compose,
+        prefers_edits=merged.prefers_edits,
+        switched=switched,
+    )
+    return _save_and_preview(work, _with_reviewed(draft, merged.reviewed))
+
+
+@command(Permission.WRITE_MINUTES)
+def review_changes(work: UserUnitOfWork, *, token: str, start: int) -> NotesPreview:
+    """Go to a place in the list of changes; past its end, the items are shown."""
+    return _save_and_preview(work, _with_reviewed(load(work, token), start))
+
+
+def _with_reviewed(draft: NotesDraft, count: int) -> NotesDraft:
+    return replace(draft, merged=draft.merged and replace(draft.merged, reviewed=count))
 
 
 @command(Permission.WRITE_MINUTES)

@@ -6,10 +6,9 @@ from functools import cache, partial
 
 from bot.domain.meetings import Attendance
 from bot.domain.minutes import MinutesSource, edits, latest_version, outcomes, resending
-from bot.domain.minutes.added_lines import possible_repeats, without_lines
 from bot.domain.minutes.drafts import MergedEdits, NotesDraft, NotesItem
 from bot.domain.minutes.imports import NotesImport
-from bot.domain.minutes.merging import Items, lines_only_in
+from bot.domain.minutes.merging import Items, LineChange, lines_only_in
 from bot.domain.minutes.notes.template.places import prepared_at
 from bot.domain.minutes.text import tidy_body
 from bot.services.group.owners import SlackNames
@@ -41,7 +40,7 @@ def with_edits(
     compose: Compose,
     *,
     prefers_edits: bool | None = None,
-    left_out: tuple[str, ...] = (),
+    switched: tuple[LineChange, ...] = (),
 ) -> NotesDraft:
     """Return a newly read draft as it is with the edits to its meeting's minutes."""
     if not (draft.meeting and is_outdated(work, draft)):
@@ -54,14 +53,7 @@ def with_edits(
     composed = tidy_body(compose(record, printed_notes(draft)))
     old = read(original).items
     known = resending.items_to_merge(old, read(edited).items, draft.items)
-    merged = _merge(record, composed, known, prefers_edits=prefers_edits)
-    if prefers_edits is not None and merged.chosen:
-        sides = (composed, edited) if prefers_edits else (edited, composed)
-        added = possible_repeats(
-            *map(edits.written_part, (original, *sides, merged.body))
-        )
-        body = without_lines(merged.body, left_out)
-        merged = replace(merged, body=body, added=added, left_out=left_out)
+    merged = _merge(record, composed, known, switched, prefers_edits=prefers_edits)
     applied = edits.last_applied(record.versions)[-1]
     source = NotesImport(
         is_template=draft.is_template, prepared_at=prepared_at(draft.text)
@@ -90,18 +82,26 @@ def _merge(
     record: MinutesSource,
     composed: str,
     items: Items,
+    switched: tuple[LineChange, ...],
     *,
     prefers_edits: bool | None,
 ) -> MergedEdits:
     """Merge in favour of each side, to learn what the other would lose."""
-    as_sent = edits.with_edits(composed, record.versions, items)
-    as_edited = edits.with_edits(composed, record.versions, items, prefers_edits=True)
+    texts = edits.edited_text(record.versions) or (composed, composed)
+    for_notes = edits.merge_of(composed, texts, items, prefers_edits=False)
+    for_edits = edits.merge_of(composed, texts, items, prefers_edits=True)
+    as_sent = for_notes.result()
+    as_edited = for_edits.result()
+    chosen = for_edits if prefers_edits else for_notes
+    changes = () if prefers_edits is None else chosen.changes()
     return MergedEdits(
         revision=record.revision,
-        body=as_edited if prefers_edits else as_sent,
+        body=edits.with_records_of(chosen.result(switched), composed, edited=texts[1]),
         edited=lines_only_in(as_edited, as_sent),
         sent=lines_only_in(as_sent, as_edited),
         prefers_edits=prefers_edits,
+        changes=changes if len(changes) > 1 else (),  # a single one is the conflict
+        switched=switched,
     )
 
 
@@ -125,14 +125,15 @@ def merge_again(
     compose: Compose,
     *,
     prefers_edits: bool | None = None,
-    left_out: tuple[str, ...] = (),
+    switched: tuple[LineChange, ...] = (),
 ) -> NotesDraft:
     """Read a draft's notes again, keeping the user's changes to its items."""
     if is_outdated(work, old):  # the answer was about other conflicts
         prefers_edits = None
+        switched = ()
     new = parser.read(work, old.text, names=names, held=old.meeting, part=0)
     new = with_edits(
-        work, new, names, compose, prefers_edits=prefers_edits, left_out=left_out
+        work, new, names, compose, prefers_edits=prefers_edits, switched=switched
     )
     ticks = {(each.ref, each.is_reversal): each.selected for each in old.approvals}
     if prefers_edits is not None:  # the answer may be about a "Yes" or "No"
