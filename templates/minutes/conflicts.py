@@ -29,19 +29,19 @@ def question(merged: MergedEdits) -> Iterator[str]:
         "version should apply there?* You can then check any other changes one by one."
     )
     sides = [
-        ("If you keep the edits:", merged.edited),
-        ("If you use your notes:", merged.sent),
+        ("If you keep the edits:", merged.edited, merged.sent),
+        ("If you use your notes:", merged.sent, merged.edited),
     ]
-    for title, lines in sides if merged.edited else reversed(sides):
-        yield from _side(title, lines)
+    for title, lines, others in sides if merged.edited else reversed(sides):
+        yield from _side(title, lines, "\n".join(others))
 
 
-def _side(title: str, lines: Sequence[str]) -> Iterator[str]:
+def _side(title: str, lines: Sequence[str], other: str) -> Iterator[str]:
     shown = lines[:_MAX_LINES]
     yield f"*{title}*" if shown else f"*{title}* that text is removed from its place."
     for line in shown:
         limit = min(_MAX_LINE, _MAX_SIDE // len(shown))
-        yield f"> {truncate(to_mrkdwn(line), limit)}"
+        yield _quote(line, other, limit)
     if rest := lines[_MAX_LINES:]:
         yield f"…and {len(rest)} more."
 
@@ -54,13 +54,13 @@ def review(merged: MergedEdits, ref_of: Callable[[int], object]) -> Iterator[Con
     yield (
         f"*Changes from {source}* ({start + 1} to {end} of {len(merged.changes)}). "
         "Skip any that repeat or contradict the version you chose, and apply any that "
-        "you still want."
+        "you still want. To keep only part of one, *Edit* the minutes after saving."
     )
     for index, change in enumerate(merged.changes[start:end], start):
-        state = ":no_entry_sign: *Skipped.*"
+        state = ":no_entry_sign: *Will be skipped.*"
         switch = button("Apply", APPLY, ref_of(index))
         if merged.is_applied(change):
-            state = ":white_check_mark: *Applied.*"
+            state = ":white_check_mark: *Will be applied.*"
             switch = button("Skip", SKIP, ref_of(index))
         yield section(f"{state} {_describe(change)}", switch)
     yield button("Continue", REVIEW, ref_of(end), style="primary")
@@ -78,12 +78,12 @@ def _describe(change: LineChange) -> str:
     return f"Replace:\n{before}\nwith:\n{after}"
 
 
-def _quote(line: str, other: str) -> str:
+def _quote(line: str, other: str, limit: int = _MAX_QUOTE) -> str:
     """Quote a line; of a long one, only the sentences that the other version lacks."""
-    if len(line) > _MAX_QUOTE:
+    if len(line) > limit:
         parts = ("…" if each in other else each for each in sentences.split(line))
         line = " ".join(part for part, _ in groupby(parts))
-    return f"> {truncate(to_mrkdwn(line), _MAX_QUOTE)}"
+    return f"> {truncate(to_mrkdwn(line), limit)}"
 
 
 def answer(merged: MergedEdits) -> str:

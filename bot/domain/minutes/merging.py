@@ -156,7 +156,8 @@ class Merge:
             old, edited, new = self._versions(key)
             if edited not in {old, new} and key not in heads:
                 is_default = merged != new
-                after = merged if is_default else edited
+                options = merged, self._combined(key), edited
+                after = next(each for each in options if each != new)
                 yield LineChange(
                     key=key, before=new, after=after, is_default=is_default
                 )
@@ -185,6 +186,14 @@ class Merge:
             return new
         if new == old:
             return edited
+        combined = self._combined(key)
+        # Similar sentences may be about different things, unless they state one item.
+        is_written = all(e in edited or e in new for e in sentences.split(combined))
+        return combined if is_written or self.base[key].items else new
+
+    def _combined(self, key: int) -> str:
+        """Return a line with both sides' changes if they fit, or else the new one."""
+        old, edited, new = self._versions(key)
         if old and edited and new and self._has_same_items(key):
             return _merge_line(old, edited, new)
         return new

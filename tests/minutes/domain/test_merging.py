@@ -106,6 +106,12 @@ def test_rows_that_both_have_added_stay_in_the_table():
 @pytest.mark.parametrize(
     ("original", "edited", "notes"),
     [
+        pytest.param(
+            "The course fee is 40 euros.",
+            "The course fee is 45 euros.",
+            "The dinner fee is 40 euros.",
+            id="sentence that nobody wrote",
+        ),
         pytest.param(COSTS, "It got dearer.", LOWER, id="rewritten"),
         pytest.param(
             f"{PILOT} {COSTS}", text(PILOT, COSTS), f"{PILOT} {LOWER}", id="split"

@@ -5,6 +5,10 @@ from itertools import permutations
 
 import pytest
 
+from bot.domain.common.errors import ConvenorError
+from bot.services.minutes.notes import drafts
+from templates.minutes import conflicts
+
 from support.meetings.listed_minutes import (
     FRENCH,
     GREEN,
@@ -324,3 +328,33 @@ def test_answer_does_not_cover_an_edit_made_since_the_question(group):
 
     assert not merged.is_settled
     assert "Decision: We buy a bus" in merged.edited
+
+
+def test_two_changes_to_a_sentence_are_only_combined_on_request(group):
+    group.save(2, "The course fee is 40 euros.")
+    group.edit(2, "40", "45")
+    view = group.preview(2, "The dinner fee is 40 euros.")
+    assert not view.draft.merged.is_settled
+
+    view = group.merge_edits(view, prefers_edits=False)
+    group.confirm(choose(group, view, "45", is_wanted=True))
+
+    assert body(group, 2).endswith("The dinner fee is 45 euros.")
+
+
+def test_question_shows_the_conflict_in_a_long_paragraph(group):
+    long = " ".join(f"Ward {number} is ready." for number in range(200))
+    group.save(2, f"{long} It cost 7000 euros.")
+    group.edit(2, "7000", "9000")
+
+    merged = group.preview(2, f"{long} It cost 8000 euros.").draft.merged
+
+    assert "> … It cost 9000 euros." in conflicts.question(merged)
+
+
+def test_preview_of_a_replaced_edit_is_not_offered_again(group):
+    view = group.edit(1, GREEN, FRENCH)
+    resend(group, 1, NOTES.replace("green", "red"), prefers_edits=False)
+
+    with pytest.raises(ConvenorError, match="changed again"):
+        group.do(drafts.recheck, token=view.draft.token, ticks={})

@@ -4,13 +4,13 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, datetime, time
 
-from bot.domain.common.errors import InvalidTransitionError, StaleVersionError
+from bot.domain.common.errors import InvalidTransitionError
 from bot.domain.common.permissions import Permission
 from bot.domain.common.places import zones
 from bot.domain.common.text import shorten
 from bot.domain.meetings import Attendance, Meeting, MeetingStatus
 from bot.domain.meetings.models import MeetingFormat
-from bot.domain.minutes import MinutesSource, imports, latest_version
+from bot.domain.minutes import MinutesSource, imports
 from bot.domain.minutes import rules as minutes_rules
 from bot.domain.minutes.approvals import Approval
 from bot.domain.minutes.drafts import OWN_DOWNLOAD, ImportedNotes, NotesDraft
@@ -58,7 +58,7 @@ def save(
         draft = resends.merge_again(work, draft, names or {}, compose)
     meeting, is_added = held_meeting(work, draft.meeting or draft.held_on)
     number = meeting.number
-    _require_unchanged(work, meeting, draft)
+    revisions.require_unchanged(work, draft)
     items = note_items.up_to_date(work, replace(draft, meeting=number)).items
     draft = replace(draft, items=items)
     version = NewVersion(work, meeting, draft, compose, names or {})
@@ -123,21 +123,6 @@ def _overlooked(draft: NotesDraft) -> Iterator[Approval]:
     for each in draft.approvals:
         if not (each.selected or each.obstacle) and draft.states(each):
             yield replace(each, obstacle=_UNTICKED)
-
-
-def _require_unchanged(
-    work: UserUnitOfWork, meeting: Meeting, draft: NotesDraft
-) -> None:
-    """Refuse the changes of an edit if the text has been changed again since."""
-    if draft.edit_of is None:
-        return
-    latest = latest_version(minutes_rows.versions(work.session, meeting.id))
-    if latest is None or latest.revision != draft.edit_of:
-        raise StaleVersionError(
-            f"The minutes of {meeting.ref} have been changed again since this preview, "
-            "so I haven't applied it.",
-            next_step=f"/meeting minutes {meeting.ref}",
-        )
 
 
 def _approve(

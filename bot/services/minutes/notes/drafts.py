@@ -210,6 +210,7 @@ def recheck(
 ) -> NotesPreview | None:
     """Return a new preview if other minutes have changed what its items are about."""
     old = load(work, token).with_ticks(ticks)
+    revisions.require_unchanged(work, old)
     new = note_items.up_to_date(work, old)
     before, after = (
         [(item.records, item.choices, item.adopts) for item in draft.items]

@@ -94,13 +94,16 @@ def _merge(
     as_edited = for_edits.result()
     chosen = for_edits if prefers_edits else for_notes
     changes = () if prefers_edits is None else chosen.changes()
+    other = as_sent if prefers_edits else as_edited
+    if len(changes) == 1 and changes[0].after in other:  # the question was about that
+        changes = ()
     return MergedEdits(
         revision=record.revision,
         body=edits.with_records_of(chosen.result(switched), composed, edited=texts[1]),
         edited=lines_only_in(as_edited, as_sent),
         sent=lines_only_in(as_sent, as_edited),
         prefers_edits=prefers_edits,
-        changes=changes if len(changes) > 1 else (),  # a single one is the conflict
+        changes=changes,
         switched=switched,
     )
 

@@ -5,11 +5,19 @@ from dataclasses import replace
 from functools import partial
 
 from bot.domain.actions import ActionStatus
-from bot.domain.common.errors import ConvenorError
+from bot.domain.common.errors import ConvenorError, StaleVersionError
 from bot.domain.common.permissions import Permission
 from bot.domain.meetings import Attendance, Meeting
 from bot.domain.meetings.decisions import DecisionKind
-from bot.domain.minutes import MinutesSource, conflicts, edits, linking, lists, outcomes
+from bot.domain.minutes import (
+    MinutesSource,
+    conflicts,
+    edits,
+    latest_version,
+    linking,
+    lists,
+    outcomes,
+)
 from bot.domain.minutes import rules as minutes_rules
 from bot.domain.minutes.approvals import Approval
 from bot.domain.minutes.corrections import (
@@ -27,11 +35,13 @@ from bot.domain.minutes.imports import (
 )
 from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, query
+from bot.services.meetings.lookup import get_by_number
 from bot.services.minutes import approvals, live
 from bot.services.minutes import commands as minutes_commands
 from bot.services.minutes.notes import items as note_items
 from bot.services.minutes.notes import parser
 from storage.actions import statements as statement_rows
+from storage.minutes import records as minutes_rows
 
 # Generates the minutes from the meeting's record and the text of the notes.
 Compose = Callable[[MinutesSource, str], str]
@@ -237,3 +247,17 @@ def _action(number: int, history: History) -> NotesItem:
             is_cancelled=said.status is ActionStatus.CANCELLED,
         )
     return linking.link_by_hand(item, number, history)
+
+
+def require_unchanged(work: UserUnitOfWork, draft: NotesDraft) -> None:
+    """Refuse the changes of an edit if the text has been changed again since."""
+    if draft.edit_of is None:
+        return
+    meeting = get_by_number(work, draft.meeting or 0)
+    latest = latest_version(minutes_rows.versions(work.session, meeting.id))
+    if latest is None or latest.revision != draft.edit_of:
+        raise StaleVersionError(
+            f"The minutes of {meeting.ref} have been changed again since this preview, "
+            "so I haven't applied it.",
+            next_step=f"/meeting minutes {meeting.ref}",
+        )
