@@ -19,7 +19,7 @@ _MAX_LINES = 10
 _MAX_SIDE = 4000
 _MAX_LINE = 2000
 _PAGE_SIZE = 7
-_MAX_QUOTE = 650
+_MAX_QUOTE = 500
 
 
 def question(merged: MergedEdits) -> Iterator[str]:
@@ -50,10 +50,15 @@ def review(merged: MergedEdits, ref_of: Callable[[int], object]) -> Iterator[Con
     """List a page of the other side's changes; ``ref_of`` makes a button's value."""
     start = merged.reviewed
     end = min(start + _PAGE_SIZE, len(merged.changes))
-    source = "your notes" if merged.prefers_edits else "the edits"
+    source, other = "your notes", "the edits"
+    if merged.prefers_edits is False:
+        source, other = other, source
+    if merged.removed_by_both:
+        title = "Both versions remove or rewrite this text:"
+        yield from _side(title, merged.removed_by_both, "")
     yield (
         f"*Changes from {source}* ({start + 1} to {end} of {len(merged.changes)}). "
-        "Skip any that repeat or contradict the version you chose, and apply any that "
+        f"Skip any that repeat, undo or contradict {other}, and apply any that "
         "you still want. To keep only part of one, *Edit* the minutes after saving."
     )
     for index, change in enumerate(merged.changes[start:end], start):
@@ -87,7 +92,9 @@ def _quote(line: str, other: str, limit: int = _MAX_QUOTE) -> str:
 
 
 def answer(merged: MergedEdits) -> str:
-    """Say what the user has answered."""
+    """Say what the user has answered, or why they are shown the changes."""
+    if merged.prefers_edits is None:
+        return "These minutes have been edited in places that your notes also change."
     outcome = "the edits stay" if merged.prefers_edits else "your notes apply"
     exception = ", unless you chose otherwise for a line" if merged.switched else ""
     return f"Where your notes conflict with edits, {outcome}{exception}."

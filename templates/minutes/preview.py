@@ -125,12 +125,13 @@ def preview(view: NotesPreview, *, at: int = 0) -> Post:
             section("If this file is for another meeting, select *Change*.", change),
             minutes_button(draft.meeting, view.sig_id),
         )
-    if draft.merged and not (draft.merged.is_settled or view.is_locked):
+    merged = None if view.is_locked else draft.merged
+    if merged and not merged.is_settled:
         meeting = section(next(_meeting(view)), change)
-        question = conflicts.question(draft.merged)
+        question = conflicts.question(merged)
         return Post.of(head, meeting, question, _sides(view), discard)
-    if draft.merged and draft.merged.changes[draft.merged.reviewed :]:
-        changes = conflicts.review(draft.merged, partial(_item_ref, view))
+    if merged and merged.changes[merged.reviewed :]:
+        changes = conflicts.review(merged, partial(_item_ref, view))
         return Post.of(head, next(_meeting(view)), _chosen_side(view), changes, discard)
     if draft.is_by_hand:
         head = (
@@ -411,10 +412,10 @@ def _sides(view: NotesPreview) -> tuple[ButtonElement, ButtonElement]:
 
 def _chosen_side(view: NotesPreview) -> Content:
     merged = view.draft.merged
-    if merged is None or merged.prefers_edits is None:
+    if merged is None or (merged.prefers_edits is None and not merged.changes):
         return None
     keep_edits, use_notes = _sides(view)
-    other = use_notes if merged.prefers_edits else keep_edits
+    other = {True: use_notes, False: keep_edits, None: None}[merged.prefers_edits]
     back = button("Review changes", conflicts.REVIEW, _item_ref(view, 0))
     is_reviewed = 0 < len(merged.changes) <= merged.reviewed
     return section(conflicts.answer(merged), back if is_reviewed else other)

@@ -276,8 +276,8 @@ class MergedEdits:
 
     ``edited`` and ``sent`` are the lines that depend on the answer. The notes' lines
     apply unless the user ``prefers_edits``, which is None until they have answered.
-    They then check the other side's ``changes``: they have ``reviewed`` so many, and
-    ``switched`` some from their default.
+    If both touch one line, the user checks the ``changes`` of the side not chosen, or
+    else of the notes: they have ``reviewed`` so many, and ``switched`` some.
     """
 
     revision: int
@@ -288,6 +288,7 @@ class MergedEdits:
     changes: tuple[LineChange, ...] = ()
     switched: tuple[LineChange, ...] = ()
     reviewed: int = 0
+    removed_by_both: tuple[str, ...] = ()
 
     def is_applied(self, change: LineChange) -> bool:
         """Whether the body has one of the changes."""
@@ -301,7 +302,7 @@ class MergedEdits:
     @property
     def replaced_edits(self) -> int:
         """The number of edited or deleted lines that the notes overrule."""
-        if self.prefers_edits:
+        if self.prefers_edits or not (self.edited or self.sent):
             return 0
         if self.switched:
             return sum(not self.is_applied(each) for each in self.changes)

@@ -150,14 +150,25 @@ class Merge:
         """Return every edit that the notes lack, in the order of the text."""
         return tuple(self._changes(self._default_texts()))
 
+    def removed_by_both(self) -> tuple[str, ...]:
+        """Return the original's lines that neither text has in a recognisable form."""
+        remaining = self.edit | self.notes
+        gone = (line for key, line in self.base.items() if key not in remaining)
+        return tuple(line.text for line in gone if line.words)
+
+    def has_overlap(self) -> bool:
+        """Whether both have removed one line, or changed it in different ways."""
+        versions = map(self._versions, self.base)
+        is_changed = any(len(set(each)) == len(each) for each in versions)
+        return is_changed or bool(self.removed_by_both())
+
     def _changes(self, texts: Mapping[int, str]) -> Iterator[LineChange]:
         heads = self._table_heads()
         for key, merged in texts.items():
             old, edited, new = self._versions(key)
             if edited not in {old, new} and key not in heads:
                 is_default = merged != new
-                options = merged, self._combined(key), edited
-                after = next(each for each in options if each != new)
+                after = merged if is_default else edited
                 yield LineChange(
                     key=key, before=new, after=after, is_default=is_default
                 )
@@ -186,17 +197,12 @@ class Merge:
             return new
         if new == old:
             return edited
-        combined = self._combined(key)
+        if not (old and edited and new and self._has_same_items(key)):
+            return new
+        combined = _merge_line(old, edited, new)
         # Similar sentences may be about different things, unless they state one item.
         is_written = all(e in edited or e in new for e in sentences.split(combined))
         return combined if is_written or self.base[key].items else new
-
-    def _combined(self, key: int) -> str:
-        """Return a line with both sides' changes if they fit, or else the new one."""
-        old, edited, new = self._versions(key)
-        if old and edited and new and self._has_same_items(key):
-            return _merge_line(old, edited, new)
-        return new
 
     def _has_same_items(self, key: int) -> bool:
         """Whether both sides' changes to a line are about the same things."""

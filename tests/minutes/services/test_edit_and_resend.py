@@ -330,16 +330,39 @@ def test_answer_does_not_cover_an_edit_made_since_the_question(group):
     assert "Decision: We buy a bus" in merged.edited
 
 
-def test_two_changes_to_a_sentence_are_only_combined_on_request(group):
+def test_two_changes_to_a_sentence_are_not_combined(group):
     group.save(2, "The course fee is 40 euros.")
     group.edit(2, "40", "45")
-    view = group.preview(2, "The dinner fee is 40 euros.")
+    view = group.preview(2, "We met.\n\nThe dinner fee is 40 euros.")
     assert not view.draft.merged.is_settled
 
-    view = group.merge_edits(view, prefers_edits=False)
-    group.confirm(choose(group, view, "45", is_wanted=True))
+    view = group.merge_edits(view, prefers_edits=True)
+    group.confirm(choose(group, view, "dinner", is_wanted=True))
 
-    assert body(group, 2).endswith("The dinner fee is 45 euros.")
+    assert body(group, 2).endswith("The dinner fee is 40 euros.")
+
+
+def test_deleted_line_does_not_return_unseen_in_other_words(group):
+    group.save(2, f"{TRIAL}\n\nWe met.")
+    group.confirm(group.edit(2, TRIAL, ""))
+
+    view = group.preview(2, "We met.\n\nDecision: Testing ends in May")
+
+    assert f"> {TRIAL}" in conflicts.review(view.draft.merged, str)
+    result = group.confirm(choose(group, view, "Testing", is_wanted=False))
+    assert (refs(group, 2), result.replaced_edits) == ([], 0)
+
+
+@pytest.mark.parametrize(("gap", "shown"), [(" ", 1), ("\n\n", 0)])
+def test_paragraph_is_shown_if_both_have_changed_it(group, gap, shown):
+    notes = f"The Bari team hired three nurses.{gap}Morale is good."
+    group.save(2, notes)
+    group.edit(2, "good", "poor")
+
+    merged = group.preview(2, notes.replace("Bari", "Lecce")).draft.merged
+
+    assert merged.is_settled
+    assert len(merged.changes) == shown
 
 
 def test_question_shows_the_conflict_in_a_long_paragraph(group):

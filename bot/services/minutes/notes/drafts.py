@@ -174,7 +174,7 @@ def choose_change(
     names: SlackNames,
     compose: Compose,
 ) -> NotesPreview:
-    """Apply or skip one change of the side that has lost a conflict. Idempotent."""
+    """Apply or skip one of the changes under review. Idempotent."""
     draft = load(work, token)
     merged = draft.merged
     if merged is None or index not in range(len(merged.changes)):

@@ -92,19 +92,24 @@ def _merge(
     for_edits = edits.merge_of(composed, texts, items, prefers_edits=True)
     as_sent = for_notes.result()
     as_edited = for_edits.result()
-    chosen = for_edits if prefers_edits else for_notes
-    changes = () if prefers_edits is None else chosen.changes()
-    other = as_sent if prefers_edits else as_edited
-    if len(changes) == 1 and changes[0].after in other:  # the question was about that
-        changes = ()
+    edited = lines_only_in(as_edited, as_sent)
+    sent = lines_only_in(as_sent, as_edited)
+    chosen = for_notes if prefers_edits is False else for_edits
+    changes = chosen.changes()
+    if edited or sent:  # a single change is what the question is about
+        needs_review = prefers_edits is not None and len(changes) > 1
+    else:
+        needs_review = chosen.has_overlap()
+    body = chosen.result(switched) if prefers_edits or switched else as_sent
     return MergedEdits(
         revision=record.revision,
-        body=edits.with_records_of(chosen.result(switched), composed, edited=texts[1]),
-        edited=lines_only_in(as_edited, as_sent),
-        sent=lines_only_in(as_sent, as_edited),
+        body=edits.with_records_of(body, composed, edited=texts[1]),
+        edited=edited,
+        sent=sent,
         prefers_edits=prefers_edits,
-        changes=changes,
+        changes=changes if needs_review else (),
         switched=switched,
+        removed_by_both=chosen.removed_by_both(),
     )
 
 
