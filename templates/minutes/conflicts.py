@@ -13,6 +13,7 @@ from templates.minutes.document import to_mrkdwn
 APPLY = "notes_apply_change"
 SKIP = "notes_skip_change"
 REVIEW = "notes_review_changes"
+ACCEPT_REST = "notes_accept_changes"
 BACK = "notes_earlier_changes"
 # Both sides together stay below Slack's 13,000 characters.
 _MAX_LINES = 10
@@ -20,6 +21,7 @@ _MAX_SIDE = 4000
 _MAX_LINE = 2000
 _PAGE_SIZE = 7
 _MAX_QUOTE = 500
+_MAX_CONTEXT = 1800
 
 
 def question(merged: MergedEdits) -> Iterator[str]:
@@ -36,11 +38,13 @@ def question(merged: MergedEdits) -> Iterator[str]:
         yield from _side(title, lines, "\n".join(others))
 
 
-def _side(title: str, lines: Sequence[str], other: str) -> Iterator[str]:
+def _side(
+    title: str, lines: Sequence[str], other: str, room: int = _MAX_SIDE
+) -> Iterator[str]:
     shown = lines[:_MAX_LINES]
     yield f"*{title}*" if shown else f"*{title}* that text is removed from its place."
     for line in shown:
-        limit = min(_MAX_LINE, _MAX_SIDE // len(shown))
+        limit = min(_MAX_LINE, room // len(shown))
         yield _quote(line, other, limit)
     if rest := lines[_MAX_LINES:]:
         yield f"…and {len(rest)} more."
@@ -50,12 +54,15 @@ def review(merged: MergedEdits, ref_of: Callable[[int], object]) -> Iterator[Con
     """List a page of the other side's changes; ``ref_of`` makes a button's value."""
     start = merged.reviewed
     end = min(start + _PAGE_SIZE, len(merged.changes))
-    source, other = "your notes", "the edits"
+    source = "your notes"
+    other = "the edits"
     if merged.prefers_edits is False:
         source, other = other, source
+    if merged.kept:
+        yield from _side(f"From {other}:", merged.kept, "", _MAX_CONTEXT)
     if merged.removed_by_both:
         title = "Both versions remove or rewrite this text:"
-        yield from _side(title, merged.removed_by_both, "")
+        yield from _side(title, merged.removed_by_both, "", _MAX_CONTEXT)
     yield (
         f"*Changes from {source}* ({start + 1} to {end} of {len(merged.changes)}). "
         f"Skip any that repeat, undo or contradict {other}, and apply any that "
@@ -69,6 +76,8 @@ def review(merged: MergedEdits, ref_of: Callable[[int], object]) -> Iterator[Con
             switch = button("Skip", SKIP, ref_of(index))
         yield section(f"{state} {_describe(change)}", switch)
     yield button("Continue", REVIEW, ref_of(end), style="primary")
+    if merged.changes[end:]:
+        yield button("Accept the rest", ACCEPT_REST, ref_of(len(merged.changes)))
     if start:
         yield button("Back", BACK, ref_of(max(0, start - _PAGE_SIZE)))
 
@@ -94,7 +103,9 @@ def _quote(line: str, other: str, limit: int = _MAX_QUOTE) -> str:
 def answer(merged: MergedEdits) -> str:
     """Say what the user has answered, or why they are shown the changes."""
     if merged.prefers_edits is None:
-        return "These minutes have been edited in places that your notes also change."
+        return (
+            "These minutes have been edited, so I've merged your notes with the edits."
+        )
     outcome = "the edits stay" if merged.prefers_edits else "your notes apply"
     exception = ", unless you chose otherwise for a line" if merged.switched else ""
     return f"Where your notes conflict with edits, {outcome}{exception}."

@@ -276,8 +276,8 @@ class MergedEdits:
 
     ``edited`` and ``sent`` are the lines that depend on the answer. The notes' lines
     apply unless the user ``prefers_edits``, which is None until they have answered.
-    If both touch one line, the user checks the ``changes`` of the side not chosen, or
-    else of the notes: they have ``reviewed`` so many, and ``switched`` some.
+    The user checks the ``changes`` of the side not chosen, or else of the notes, beside
+    the other's ``kept`` lines. They have ``reviewed`` so many, and ``switched`` some.
     """
 
     revision: int
@@ -288,6 +288,7 @@ class MergedEdits:
     changes: tuple[LineChange, ...] = ()
     switched: tuple[LineChange, ...] = ()
     reviewed: int = 0
+    kept: tuple[str, ...] = ()
     removed_by_both: tuple[str, ...] = ()
 
     def is_applied(self, change: LineChange) -> bool:

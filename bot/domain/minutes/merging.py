@@ -156,11 +156,10 @@ class Merge:
         gone = (line for key, line in self.base.items() if key not in remaining)
         return tuple(line.text for line in gone if line.words)
 
-    def has_overlap(self) -> bool:
-        """Whether both have removed one line, or changed it in different ways."""
-        versions = map(self._versions, self.base)
-        is_changed = any(len(set(each)) == len(each) for each in versions)
-        return is_changed or bool(self.removed_by_both())
+    def own_lines(self) -> tuple[str, ...]:
+        """Return the lines that only the new text has."""
+        versions = map(self._versions, self.notes)
+        return tuple(new for *others, new in versions if new not in others)
 
     def _changes(self, texts: Mapping[int, str]) -> Iterator[LineChange]:
         heads = self._table_heads()

@@ -170,9 +170,25 @@ def test_other_changes_are_reviewed_page_by_page(group):
     chair.press(group.wait_for(chair, "1 to 7 of 8"), "Continue")
     chair.press(group.wait_for(chair, "We froze"), "Skip")
     chair.press(group.wait_for(chair, "unless you chose otherwise"), "Back")
-    chair.press(group.wait_for(chair, "1 to 7 of 8"), "Continue")
-    chair.press(group.wait_for(chair, "8 to 8 of 8"), "Continue")
+    chair.press(group.wait_for(chair, "1 to 7 of 8"), "Accept the rest")
     group.save(group.wait_for(chair, "Review changes"))
 
     body = group.minutes()[-1].body
     assert re.findall("warm|cold|froze|Guest 5", body) == ["warm", "Guest 5"]
+
+
+def test_changes_are_shown_if_both_have_removed_a_line(group):
+    group.save(group.paste(f"It was cold at noon.\n\n{NOTES}"))
+    edit_notes(group, lambda text: text.replace("It was cold at noon.", ""))
+    chair = group.chair
+
+    review = group.paste(f"{NOTES}\nWe froze.")
+    assert "It was cold at noon" in text_of(review)
+    chair.press(review, "Skip")
+    chair.press(group.wait_for(chair, "Will be skipped"), "Continue")
+    chair.press(group.wait_for(chair, "Review changes"), "Review changes")
+    chair.press(group.wait_for(chair, "Will be skipped"), "Apply")
+    chair.press(group.wait_for(chair, "Will be applied"), "Continue")
+    group.save(group.wait_for(chair, "Review changes"))
+
+    assert re.findall("cold|froze", group.minutes()[-1].body) == ["froze"]

@@ -353,16 +353,18 @@ def test_deleted_line_does_not_return_unseen_in_other_words(group):
     assert (refs(group, 2), result.replaced_edits) == ([], 0)
 
 
-@pytest.mark.parametrize(("gap", "shown"), [(" ", 1), ("\n\n", 0)])
-def test_paragraph_is_shown_if_both_have_changed_it(group, gap, shown):
+@pytest.mark.parametrize("gap", [" ", "\n\n"])
+def test_changes_are_shown_beside_edits_that_may_depend_on_them(group, gap):
     notes = f"The Bari team hired three nurses.{gap}Morale is good."
     group.save(2, notes)
     group.edit(2, "good", "poor")
+    assert not group.preview(2, notes).draft.merged.changes
 
     merged = group.preview(2, notes.replace("Bari", "Lecce")).draft.merged
 
-    assert merged.is_settled
-    assert len(merged.changes) == shown
+    (change,) = merged.changes
+    assert "Lecce" in change.after
+    assert "Morale is poor" in str([*conflicts.review(merged, str)])
 
 
 def test_question_shows_the_conflict_in_a_long_paragraph(group):

@@ -96,10 +96,9 @@ def _merge(
     sent = lines_only_in(as_sent, as_edited)
     chosen = for_notes if prefers_edits is False else for_edits
     changes = chosen.changes()
-    if edited or sent:  # a single change is what the question is about
-        needs_review = prefers_edits is not None and len(changes) > 1
-    else:
-        needs_review = chosen.has_overlap()
+    # The question comes first, and a single change is what it is about.
+    if (edited or sent) and (prefers_edits is None or len(changes) == 1):
+        changes = ()
     body = chosen.result(switched) if prefers_edits or switched else as_sent
     return MergedEdits(
         revision=record.revision,
@@ -107,8 +106,9 @@ def _merge(
         edited=edited,
         sent=sent,
         prefers_edits=prefers_edits,
-        changes=changes if needs_review else (),
+        changes=changes,
         switched=switched,
+        kept=chosen.own_lines(),
         removed_by_both=chosen.removed_by_both(),
     )
 
