@@ -116,13 +116,13 @@ def _without_repeats(edit: _Lines, notes: _Lines, base: _Lines) -> _Lines:
     return lines
 
 
-def _sentences(lines: _Lines) -> dict[str, int]:
+def _sentences(lines: _Lines, min_words: int = _MIN_WORDS) -> dict[str, int]:
     """Return the key of each sentence's line, except in tables and headings."""
     found: dict[str, int] = {}
     for key, line in lines.items():
         if not line.text.startswith(("|", "#")):
             for each in sentences.split(line.text.lstrip("- ")):
-                if len(each.split()) >= _MIN_WORDS:
+                if len(each.split()) >= min_words:
                     found[each.removesuffix(".")] = key  # a bullet may have no stop
     return found
 
@@ -183,7 +183,20 @@ class Merge:
 
     def _default_texts(self) -> dict[int, str]:
         overruled = {*self._overruled_rewrites(), *self._overruled_moves()}
-        return {key: self._line(key, overruled) for key in self._order()}
+        texts = {key: self._line(key, overruled) for key in self._order()}
+        while keys := set(self._lines_with_losses(texts)):
+            texts |= {key: self.notes[key].text for key in keys}
+        return texts
+
+    def _lines_with_losses(self, texts: Mapping[int, str]) -> Iterator[int]:
+        """Yield the lines whose sentence has moved into an edit that was overruled."""
+        in_edit = _sentences(self.edit, min_words=1)
+        for sentence, key in _sentences(self.notes, min_words=1).items():
+            is_changed = texts[key] != self.notes[key].text
+            if is_changed and sentence in in_edit:
+                places = texts[key], texts[in_edit[sentence]]
+                if not any(sentence in each for each in places):
+                    yield key
 
     def _versions(self, key: int) -> list[str]:
         texts = self.base, self.edit, self.notes

@@ -188,3 +188,14 @@ def test_skipping_every_change_leaves_the_chosen_text():
     applied = [change for change in merged.changes() if change.is_default]
 
     assert merged.result(applied) == chosen != merged.result()
+
+
+@pytest.mark.parametrize("remark", ["Anna Tamm objected.", "Anna objected."])
+@pytest.mark.parametrize("changed", [[], [PILOT.replace("May", "June")]])
+def test_sentence_that_both_keep_outlasts_the_line_that_it_joined(remark, changed):
+    joined = text(VENUE, f"{remark} {PILOT.replace('May', 'next July')}")
+    chosen = text(*changed, VENUE, remark)
+
+    merged, _ = merge(text(PILOT, VENUE, remark), joined, chosen)
+
+    assert merged.count(remark) == 1
