@@ -168,7 +168,9 @@ def test_resent_notes_keep_later_corrections_and_show_their_changes(group):
     chair.fill({name: text.replace("open ones", "free ones")})
     assert chair.submit().errors == {}
 
-    preview = group.paste(NOTES.replace("by 18 December", "by 21 December"))
+    review = group.paste(NOTES.replace("by 18 December", "by 21 December"))
+    chair.press(review, "Continue")
+    preview = group.wait_for(chair, "Review changes")
     shown = block_of(preview, "Send the slides")["text"]["text"]
     group.save(preview)
 
