@@ -80,16 +80,24 @@ def _requests(harness):
 
 def _openers(harness, restore):
     """Return the first request that opens each form."""
-    slack = harness.slack
     openers = {}
-    for person, send in list(_requests(harness)):
-        _reset(slack, person, restore)
-        send()
-        harness.convenor.deps.metrics.in_flight.wait_until_idle(slack.patience)
-        _settle(slack)
-        if form := _open_form(person):
-            openers.setdefault(form["callback_id"], (person, send))
+    for request in list(_requests(harness)):
+        opened = partial(_opened_by, harness, *request, restore)
+        name = opened()
+        # Asked twice, because a form may be the late answer to an earlier request.
+        if name and name not in openers and opened() == name:
+            openers[name] = request
     return openers
+
+
+def _opened_by(harness, person, send, restore):
+    slack = harness.slack
+    _reset(slack, person, restore)
+    send()
+    harness.convenor.deps.metrics.in_flight.wait_until_idle(slack.patience)
+    _settle(slack)
+    form = _open_form(person)
+    return form and form["callback_id"]
 
 
 @contextmanager
