@@ -61,7 +61,7 @@ def bind(on: Router) -> None:
     on.action(preview.KEEP_EDITS, preview.USE_NOTES, handler=_choose_side)
     on.action(conflicts.APPLY, conflicts.SKIP, handler=_choose_change)
     on.action(
-        conflicts.REVIEW, conflicts.BACK, conflicts.ACCEPT_REST, handler=_review_changes
+        conflicts.REVIEW, conflicts.BACK, conflicts.FINISH, handler=_review_changes
     )
     on.action(preview.DISCARD, preview.KEEP, handler=_discard)
     on.action(notes.FORWARD, handler=_forward)

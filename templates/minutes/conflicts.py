@@ -13,7 +13,7 @@ from templates.minutes.document import to_mrkdwn
 APPLY = "notes_apply_change"
 SKIP = "notes_skip_change"
 REVIEW = "notes_review_changes"
-ACCEPT_REST = "notes_accept_changes"
+FINISH = "notes_finish_review"
 BACK = "notes_earlier_changes"
 # Both sides together stay below Slack's 13,000 characters.
 _MAX_LINES = 10
@@ -77,7 +77,7 @@ def review(merged: MergedEdits, ref_of: Callable[[int], object]) -> Iterator[Con
         yield section(f"{state} {_describe(change)}", switch)
     yield button("Continue", REVIEW, ref_of(end), style="primary")
     if merged.changes[end:]:
-        yield button("Accept the rest", ACCEPT_REST, ref_of(len(merged.changes)))
+        yield button("Finish review", FINISH, ref_of(len(merged.changes)))
     if start:
         yield button("Back", BACK, ref_of(max(0, start - _PAGE_SIZE)))
 

@@ -414,11 +414,14 @@ def _chosen_side(view: NotesPreview) -> Content:
     merged = view.draft.merged
     if merged is None or (merged.prefers_edits is None and not merged.changes):
         return None
+    text = conflicts.answer(merged)
+    if merged.changes and merged.reviewed >= len(merged.changes):
+        back = button("Review changes", conflicts.REVIEW, _item_ref(view, 0))
+        return section(text, back)
+    if merged.prefers_edits is None:
+        return section(text)
     keep_edits, use_notes = _sides(view)
-    other = {True: use_notes, False: keep_edits, None: None}[merged.prefers_edits]
-    back = button("Review changes", conflicts.REVIEW, _item_ref(view, 0))
-    is_reviewed = 0 < len(merged.changes) <= merged.reviewed
-    return section(conflicts.answer(merged), back if is_reviewed else other)
+    return section(text, use_notes if merged.prefers_edits else keep_edits)
 
 
 def _unread(draft: NotesDraft) -> str:

@@ -170,7 +170,7 @@ def test_other_changes_are_reviewed_page_by_page(group):
     chair.press(group.wait_for(chair, "1 to 7 of 8"), "Continue")
     chair.press(group.wait_for(chair, "We froze"), "Skip")
     chair.press(group.wait_for(chair, "unless you chose otherwise"), "Back")
-    chair.press(group.wait_for(chair, "1 to 7 of 8"), "Accept the rest")
+    chair.press(group.wait_for(chair, "1 to 7 of 8"), "Finish review")
     group.save(group.wait_for(chair, "Review changes"))
 
     body = group.minutes()[-1].body

@@ -155,7 +155,7 @@ _MEETING_ACTIONS = (
 _NOTES_ACTIONS = (
     *("keep_edits", "use_notes"),
     *("apply_change", "skip_change", "review_changes", "earlier_changes"),
-    "accept_changes",
+    "finish_review",
     "keep_records",
     *(f"reading_{number}" for number in range(5)),
     *("save", "tick", "owner", "correct", "new_item", "meeting", "previous", "next"),
