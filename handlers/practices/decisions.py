@@ -169,4 +169,6 @@ def _reopen(request: Request, practice_id: int, version: int | None = None) -> P
 
 
 def _is_told(request: Request, practice: Practice) -> bool:
+    if practice.author_id == request.caller.person.id:
+        return False
     return request.read(practices.reaches_authors, practice_ids=[practice.id])

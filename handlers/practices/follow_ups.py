@@ -1,6 +1,7 @@
 """Follow-up questions about a practice: answer, postpone or skip."""
 
 from bot.domain.common.permissions import Permission
+from bot.domain.practices import PracticeStatus
 from bot.services import practices
 from bot.slack.router import Request, Router
 from handlers.group.buttons import group_button
@@ -50,7 +51,10 @@ def _submit_answer(request: Request) -> Post:
         needed=request.deps.reviews,
         is_about_lessons="difficulties" in answers.content,
     )
-    return follow_ups.answered(question)
+    practice = request.read(practices.read, practice_id=state.practice_id or 0)
+    if practice.status is PracticeStatus.IDEA:
+        return follow_ups.answered(question)
+    return follow_ups.answer_saved(practice)
 
 
 def _postpone(request: Request) -> None:

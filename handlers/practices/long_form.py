@@ -21,7 +21,7 @@ from handlers.practices.lookup import find_practice, read_button
 from templates.common import expandable, forms
 from templates.common.messages import Post
 from templates.practices import buttons as practice_buttons
-from templates.practices import follow_ups, form, modals, notifications
+from templates.practices import form, modals, notifications
 from templates.practices.fields import PracticeFormContext
 from templates.practices.form import PracticeFormValues, PracticeModalState
 
@@ -345,6 +345,7 @@ def _submit(
         change=answers.apply_to,
         declaration=state.declared or Declaration(),
         needed=request.deps.reviews,
+        accepts_own=True,
     )
     return submission_confirmation(request, practice)
 
@@ -352,12 +353,11 @@ def _submit(
 def submission_confirmation(request: Request, practice: Practice) -> Post:
     """Return the confirmation of a submission for its author."""
     reviewers = reviews.count_reviewers(request.deps.db, practice)
-    post = notifications.submitted_for_author(
+    return notifications.submitted_for_author(
         practice,
         is_reviewed=bool(reviewers),
         may_accept=request.caller.may(request.deps.clock, Permission.REJECT_PRACTICE),
     )
-    return follow_ups.with_lessons_question(post, practice)
 
 
 def _edit(
@@ -370,6 +370,7 @@ def _edit(
         change=answers.apply_to,
         declaration=answers.declared,
         needed=request.deps.reviews,
+        accepts_own=True,
     )
     if result.is_submitted:
         return submission_confirmation(request, result.practice)

@@ -1,7 +1,7 @@
 """Resolves a reference or a button to the practice that it refers to."""
 
 from bot.domain.common.references import RecordKind, parse
-from bot.domain.practices.models import Practice, PracticeEvent
+from bot.domain.practices.models import IN_REVIEW, Practice, PracticeEvent
 from bot.services import practices
 from bot.slack.router import Request
 from templates.practices import cards
@@ -38,5 +38,9 @@ def handle_stale_button(
     if practice is None:
         return False
     request.save(practices.refresh_announcement, practice=practice)
-    request.reply(cards.stale_button(practice), instead=request.is_private)
+    if event is PracticeEvent.RULE and practice.status in IN_REVIEW:
+        post = cards.changed_since_read(practice)
+    else:
+        post = cards.stale_button(practice)
+    request.reply(post, instead=request.is_private)
     return True

@@ -25,7 +25,6 @@ from bot.domain.practices.drafts import (
     with_defaults,
 )
 from bot.domain.practices.extraction import extract_practice
-from bot.domain.practices.short_form import full_consent
 from bot.domain.practices.validation import missing_fields
 from bot.services import practices
 from bot.services.group import members
@@ -42,7 +41,7 @@ from templates.common.forms import pack_metadata
 from templates.common.messages import Post, as_view
 from templates.group import member_modals
 from templates.practices import buttons as practice_buttons
-from templates.practices import follow_ups, form, short_form
+from templates.practices import form, short_form
 from templates.practices import lists as practice_lists
 from templates.practices.form import PracticeModalState
 
@@ -197,7 +196,7 @@ def _save_newcomer_draft(request: Request) -> None:
     state, answers = long_form_handlers.read_submission(request)
     if state.sig_id and answers.idea:
         key = (state.sig_id, request.origin.user_id)
-        idea = replace(answers.idea, may_print=False)
+        idea = replace(answers.idea, may_print=False, is_group_only=False)
         request.deps.newcomer_drafts.save(
             key, idea, request.deps.clock(), request.action_ts
         )
@@ -245,6 +244,7 @@ def _allow_publication(request: Request) -> None:
         practice_id=practice.id,
         revision=target.revision or 0,
         needed=request.deps.reviews,
+        accepts_own=True,
     )
     request.reply(
         long_form_handlers.submission_confirmation(request, practice), instead=True
@@ -260,10 +260,9 @@ def _current_form(request: Request) -> View:
 def _switch_to_long_form(request: Request) -> None:
     """Switch to the long form, keeping the values entered so far."""
     state, answers = long_form_handlers.read_submission(request)
-    if answers.idea and answers.idea.may_print:
-        state = replace(
-            state, declared=full_consent(request.caller.person.display_name)
-        )
+    if answers.idea and answers.idea.audience:
+        declared = answers.idea.declaration(request.caller.person.display_name)
+        state = replace(state, declared=declared)
     context = long_form_handlers.with_options(
         request, long_form_handlers.base_context(request, None, state)
     )
@@ -315,6 +314,7 @@ def _share(request: Request) -> Practice | View:
             revision=state.revision,
             idea=idea,
             needed=needed,
+            accepts_own=True,
         )
     return request.save(
         practices.share,
@@ -322,13 +322,13 @@ def _share(request: Request) -> Practice | View:
         idea=idea,
         survey_id=state.call_id,
         needed=needed,
+        accepts_own=True,
     )
 
 
 def _confirmation(request: Request, practice: Practice) -> Post:
     if practice.status is PracticeStatus.IDEA:
         post = short_form.shared_as_idea(practice, request.caller.sig.licence)
-        post = follow_ups.with_lessons_question(post, practice)
     else:
         post = long_form_handlers.submission_confirmation(request, practice)
     _, answers = long_form_handlers.read_submission(request)

@@ -276,7 +276,7 @@ def restore_draft(
         if block.get("block_id") in draft and _reports_changes(block["element"]):
             block["element"]["action_id"] = RESTORED_VALUE
     if any(block.get("block_id") in _CONSENTS for block in expanded["blocks"]):
-        note = forms.note("Draft restored. To publish it, tick your consent below.")
+        note = forms.note("Draft restored. To publish it, give your consent below.")
         note.block_id = f"{_DRAFT_BANNER}_consent"
         expanded["blocks"].insert(0, note.to_dict())
     return expanded

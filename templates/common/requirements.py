@@ -17,6 +17,7 @@ CHOICE = "form_choice"
 # Conditions other than one particular value.
 ANY_VALUE = "*"
 NOT_SHOWN = "*absent"
+NO_VALUE = "*empty"  # also met if the input is not shown
 SEVERAL_OPTION_GROUPS = "*groups"
 # Metadata keys: the conditions by input, and such inputs under *More options*.
 _CONDITIONS = "required_if"
@@ -103,10 +104,12 @@ def _is_met(condition: Mapping[str, str], view: _Json) -> bool:
 def _has_value(view: _Json, name: str, expected: str) -> bool:
     blocks = {block.get("block_id"): block for block in view["blocks"]}
     if name not in blocks:
-        return expected == NOT_SHOWN
+        return expected in {NOT_SHOWN, NO_VALUE}
     value = forms.read_values(view).get(name, prefill.initial_value(blocks[name]))
     if expected == ANY_VALUE:
         return bool(value)
+    if expected == NO_VALUE:
+        return not value
     if expected == SEVERAL_OPTION_GROUPS:
         return _count_groups(blocks[name]["element"], value or []) > 1
     return bool(value == expected)

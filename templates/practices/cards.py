@@ -76,6 +76,14 @@ def stale_button(practice: Practice) -> Post:
     return paragraph(text, practice_buttons.read(practice))
 
 
+def changed_since_read(practice: Practice) -> Post:
+    """Show the current text to someone who tried to decide on an earlier one."""
+    text = f"*{practice.ref}* has changed since that message. This is its current text:"
+    current = card(practice, events=[PracticeEvent.RULE], has_reviewers=False)
+    fallback = fallback_text(text, *current.text.split("\n"), limit=_FALLBACK_LIMIT)
+    return Post.of(text, current.blocks, text=fallback)
+
+
 def card(
     practice: Practice,
     *,

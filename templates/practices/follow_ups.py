@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from slack_sdk.models.blocks import ButtonElement, StaticSelectElement
+from slack_sdk.models.blocks import ButtonElement
 from slack_sdk.models.views import View
 
 from bot.domain.practices import Practice, PracticeContent, PracticeStatus
@@ -10,7 +10,7 @@ from bot.domain.practices.content import FIELDS, LESSON_FIELDS
 from bot.domain.practices.excerpts import sentence_choices
 from bot.domain.practices.follow_ups import FollowUpQuestion, open_lessons
 from templates.common.button_values import ButtonValue
-from templates.common.messages import Post, blocks_of, button, paragraph, section
+from templates.common.messages import Post, blocks_of, button, paragraph
 from templates.practices import buttons as practice_buttons
 from templates.practices import fields, sentence_menus
 from templates.practices.fields import PracticeFormContext
@@ -27,8 +27,6 @@ LESSONS_QUESTION = "What was the main difficulty, and what would you advise othe
 LESSONS_PURPOSE = (
     "The white paper uses this to show the obstacles that practices share."
 )
-# More could exceed the size of a message; the modal has them all.
-_MAX_IN_MESSAGE = 40
 
 
 class QuestionButton(ButtonValue, template="{practice_id}:{sig_id}:{field}"):
@@ -43,21 +41,11 @@ class QuestionButton(ButtonValue, template="{practice_id}:{sig_id}:{field}"):
 
 
 class DifficultyChoice(ButtonValue, template="{practice_id}:{sig_id}:{sentence}"):
-    """The sentence that an author chose as their practice's main difficulty."""
+    """A sentence chosen as the main difficulty, in an earlier release's receipt."""
 
     practice_id: int
     sig_id: int
     sentence: str
-
-
-def with_lessons_question(post: Post, practice: Practice) -> Post:
-    """Follow a confirmation with the question about the lessons, if that is open."""
-    if not open_lessons(practice):
-        return post
-    text = f"*{_lessons_question(practice)}* {LESSONS_PURPOSE}"
-    question = section(text, _difficulty_menu(practice))
-    blocks = blocks_of(post.blocks, question, lessons_button(practice))
-    return Post(text=post.text, blocks=blocks)
 
 
 def _lessons_question(practice: Practice) -> str:
@@ -72,24 +60,6 @@ def lessons_button(practice: Practice) -> ButtonElement:
         practice_id=practice.id, sig_id=practice.sig_id, field=LESSON_FIELDS[0]
     )
     return button("Add difficulty and advice", ANSWER, value)
-
-
-def _difficulty_menu(practice: Practice) -> StaticSelectElement | None:
-    """Return a menu that opens the question with its first answer filled in."""
-    choices = sentence_choices(practice.content, "difficulties")
-    if practice.content.difficulties or not 1 < len(choices) <= _MAX_IN_MESSAGE:
-        return None
-    options = []
-    for key, sentence in choices.items():
-        value = DifficultyChoice(
-            practice_id=practice.id, sig_id=practice.sig_id, sentence=key
-        )
-        options.append(sentence_menus.sentence_option(str(value), sentence))
-    return StaticSelectElement(
-        action_id=CHOOSE_DIFFICULTY,
-        placeholder="Choose the difficulty",
-        options=options,
-    )
 
 
 def weekly_question(question: FollowUpQuestion) -> Post:
@@ -111,25 +81,27 @@ def idea_completed(question: FollowUpQuestion) -> Post:
 
 
 def answered(question: FollowUpQuestion | None) -> Post:
-    """Thank an author for an answer, and offer the next question."""
-    if question is None:
+    """Thank an author for an answer; only an idea leads on to another question."""
+    if question is None or question.practice.status is not PracticeStatus.IDEA:
         return paragraph("*Thank you!* That was the last question.")
     if question.name is None:
         return _permission(
             question, f"*Thank you!* That completes {quoted_title(question.practice)}."
         )
-    head = "*Thank you!*"
-    if (
-        question.practice.status is not PracticeStatus.IDEA
-        and question.practice.has_pending_revision
-    ):
-        head += " Your answer will be included once it's been accepted."
-    return _question(question, f"{head} If you have another minute:")
+    return _question(question, "*Thank you!* If you have another minute:")
+
+
+def answer_saved(practice: Practice) -> Post:
+    """Confirm an answer about a practice that has been submitted."""
+    text = f"*Thank you!* Your answer about {quoted_title(practice)} has been saved."
+    if practice.has_pending_revision:
+        text += " It will be included once it's been accepted."
+    return paragraph(text, practice_buttons.read(practice))
 
 
 def postponed() -> Post:
     """Acknowledge that a question was postponed."""
-    return paragraph("No problem. I won't ask again until next week.")
+    return paragraph("No problem. You can add it any time by editing your practice.")
 
 
 def question_modal(

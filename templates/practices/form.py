@@ -47,6 +47,7 @@ from templates.practices.fields import PracticeFormContext
 IDEA = "practice_idea"
 FIRST_IDEA = "practice_first_idea"
 MAY_PRINT = "publish"
+GROUP_ONLY = "group"
 QUESTION = "practice_question"
 STEP_1 = "practice_step_1"
 STEP_2 = "practice_step_2"
@@ -207,6 +208,7 @@ def step_2(
     submit = "Save" if state.number else "Submit"
     view = requirements.require_if(
         modal(STEP_2, state, blocks, title=_title(state), submit=submit),
+        evidence=sentence_menus.nothing_chosen("evidence"),
         printed_name={"attribution": Attribution.NAME_AND_ORGANISATION},
     )
     return ExpandableModal(view)
@@ -286,14 +288,16 @@ def read_answers(
 
 def _read_idea(values: Mapping[str, Any], names: NameLookup) -> ShortFormAnswers:
     what = values.get("what") or ""
-    # Forms opened by earlier releases have a plain input.
+    # Forms opened by earlier releases have a plain input, and a checkbox for consent.
     document = None if isinstance(what, str) else from_slack(what, names)
+    audience = values.get(MAY_PRINT)
     return ShortFormAnswers(
         title=values.get("title") or "",
         what=what if document is None else to_plain_text(document),
         where=values.get("where") or "",
         result=values.get("result") or "",
-        may_print=bool(values.get(MAY_PRINT)),
+        may_print=audience in (MAY_PRINT, [MAY_PRINT]),
+        is_group_only=audience == GROUP_ONLY,
         document=document,
         chosen=sentence_menus.read(values)["evidence"],
     )

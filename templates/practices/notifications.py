@@ -3,10 +3,13 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
+from slack_sdk.models.blocks import ButtonElement
+
 from bot.domain.common.references import RecordKind, label
 from bot.domain.practices.content import Attribution, Visibility
 from bot.domain.practices.follow_ups import open_lessons
 from bot.domain.practices.models import (
+    DECIDED,
     IN_REVIEW,
     Practice,
     PracticeLabel,
@@ -25,6 +28,7 @@ from templates.practices.themes import themes_button
 _REMARKS_LIMIT = 2600
 
 _IN_NEXT_DRAFT = "It will be in the next draft of the white paper."
+_ONCE_ACCEPTED = "Once it's accepted, it will be in the next draft of the white paper."
 _LEFT_OUT = "The practice is left out of the white paper until an editor puts it back."
 
 
@@ -32,19 +36,32 @@ def submitted_for_author(
     practice: Practice, *, is_reviewed: bool = False, may_accept: bool = False
 ) -> Post:
     """Confirm a submission: its number, what happens next, and how it is credited."""
-    to = "for review" if is_reviewed else "to the chair for approval"
-    text = f"{quoted_title(practice)} has been sent {to}. I'll let you know the result."
-    can_accept = may_accept and not is_reviewed and practice.status in IN_REVIEW
-    if can_accept:
-        text = (
-            f"{quoted_title(practice)} has been submitted. You can accept it yourself."
-        )
-    return paragraph(
-        f"{text}\n{_attribution_note(practice)}",
-        *([practice_buttons.accept(practice)] if can_accept else []),
-        practice_buttons.read(practice),
-        practice_buttons.edit(practice),
-    )
+    is_for_paper = practice.audience is Visibility.PUBLIC
+    title = quoted_title(practice)
+    step = None
+    if practice.is_printable:
+        text = f"{title} has been saved. {_IN_NEXT_DRAFT}"
+        step = _draft_button(practice)
+    elif practice.status in DECIDED:
+        text = f"{title} has been shared with the group."
+    elif may_accept and not is_reviewed and practice.status in IN_REVIEW:
+        text = f"{title} has been submitted. You can accept it yourself."
+        step = practice_buttons.accept(practice)
+    else:
+        to = "for review" if is_reviewed else "to the chair for approval"
+        text = f"{title} has been sent {to}. I'll let you know the result."
+        if is_for_paper:
+            text += f" {_ONCE_ACCEPTED}"
+        if is_for_paper and open_lessons(practice):
+            step = lessons_button(practice)
+    step = step or practice_buttons.read(practice)
+    step.style = "primary"
+    text += f"\n{_attribution_note(practice)}"
+    return paragraph(text, step, practice_buttons.edit(practice))
+
+
+def _draft_button(practice: Practice) -> ButtonElement:
+    return buttons.button("Create draft", buttons.DRAFT, practice.sig_id)
 
 
 def edited_for_author(practice: Practice) -> Post:
@@ -150,8 +167,7 @@ def accepted(practice: Practice) -> Post:
     if practice.is_left_out or not is_printable:
         line += f". {publication}"
     heading = "These practices of yours have been accepted. Thank you!"
-    question = [lessons_button(practice)] if open_lessons(practice) else []
-    return combined.listable(paragraph(text, *question), heading, line)
+    return combined.listable(paragraph(text), heading, line)
 
 
 def rejected(practice: Practice) -> Post:
@@ -247,7 +263,7 @@ def accepted_for_actor(
         return paragraph(f"{text} {_LEFT_OUT}", *steps)
     if not practice.is_printable:
         return paragraph(text, *steps)
-    draft = buttons.button("Create draft", buttons.DRAFT, practice.sig_id)
+    draft = _draft_button(practice)
     return paragraph(f"{text} It will be in the next draft.", draft, *steps)
 
 

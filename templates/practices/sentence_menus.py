@@ -20,7 +20,7 @@ from bot.domain.practices.excerpts import (
     RemovedText,
     sentence_choices,
 )
-from templates.common import forms
+from templates.common import forms, requirements
 from templates.common.options import group_options, option
 
 LABEL = "Or move a sentence here from your text"
@@ -38,6 +38,11 @@ _MAX_MENU_BYTES = 64_000
 def menu_name(field: str) -> str:
     """Return the name of the input that offers sentences for a field."""
     return f"{field}_sentences"
+
+
+def nothing_chosen(field: str) -> dict[str, str]:
+    """Return the condition under which a required field has to be typed."""
+    return {menu_name(field): requirements.NO_VALUE}
 
 
 def menu(

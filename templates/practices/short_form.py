@@ -16,7 +16,7 @@ from slack_sdk.models.views import View
 from bot.domain.common.rich_text import to_slack
 from bot.domain.group.clusters import Cluster
 from bot.domain.practices import LIMITS, Practice, PracticeContent, ShortFormAnswers
-from bot.domain.practices.content import LABELS, PLACE_LABEL
+from bot.domain.practices.content import LABELS, PLACE_LABEL, Visibility
 from bot.domain.practices.short_form import is_ready_to_print, missing_answers, place_of
 from bot.domain.practices.texts import plain_document
 from templates.common import forms, requirements
@@ -31,6 +31,7 @@ from templates.practices import buttons as practice_buttons
 from templates.practices import formatting, sentence_menus
 from templates.practices.form import (
     FIRST_IDEA,
+    GROUP_ONLY,
     IDEA,
     MAY_PRINT,
     PracticeModalState,
@@ -58,8 +59,9 @@ _ANSWERS = {
     "where": "a place",
     "result": "a result",
 }
-_DECLARATION = "I have the right to share this. It identifies no patient."
-_NOTE = "If you don't tick this, only the group sees it."
+_DECLARATION = "You confirm that you may share this, and that it identifies no patient."
+_AUDIENCES = {MAY_PRINT: "For the white paper", GROUP_ONLY: "Only for the group"}
+_AUDIENCE_VALUES = {Visibility.PUBLIC: MAY_PRINT, Visibility.SIG_ONLY: GROUP_ONLY}
 _CONTACT_DETAILS = (
     ":warning: *Please check.* This looks like contact details or a personal ID "
     "number: {}. {} Remove it, or select *Share* again to keep it."
@@ -125,9 +127,9 @@ def newcomer_view(
 
 def _modal(callback_id: str, state: PracticeModalState, blocks: Content) -> View:
     form = modal(callback_id, state, blocks, title="Share a practice", submit="Share")
-    consent = {MAY_PRINT: requirements.ANY_VALUE}
-    no_menu = consent | {_RESULT_MENU: requirements.NOT_SHOWN}
-    return requirements.require_if(form, title=consent, where=consent, result=no_menu)
+    return requirements.require_if(
+        form, result=sentence_menus.nothing_chosen("evidence")
+    )
 
 
 def with_current_sentences(
@@ -165,9 +167,7 @@ def shared_as_idea(practice: Practice, licence: str) -> Post:
     return paragraph(
         text,
         permission_button(practice),
-        practice_buttons.button("More questions", practice_buttons.EDIT, practice),
-        practice_buttons.read(practice),
-        practice_buttons.withdraw(practice),
+        practice_buttons.edit(practice),
     )
 
 
@@ -199,16 +199,18 @@ def permission_button(practice: Practice) -> ButtonElement:
 def with_assumed_country(post: Post, practice: Practice) -> Post:
     """Add to a confirmation that the place's country is only an assumption."""
     place = mrkdwn(place_of(practice.content))
-    text = f"You didn't give a country, so I've assumed “{place}”. Is that right?"
-    edit = practice_buttons.button("Change place", practice_buttons.EDIT, practice)
-    return Post(text=post.text, blocks=[*post.blocks, section(text, edit)])
+    text = (
+        f"You didn't give a country, so I've assumed “{place}”. If that's wrong, "
+        "select *Edit*."
+    )
+    return Post(text=post.text, blocks=[*post.blocks, forms.note(text)])
 
 
 def with_cluster_request(post: Post, sig_id: int) -> Post:
     """Add a prompt to choose a cluster, for an author who has none yet."""
     text = "Choose your cluster so that your practices are credited to it."
     choose = button("Choose my cluster", member_views.CHOOSE_CLUSTER, sig_id)
-    return Post.of("", post.blocks, text, choose, text=post.text)
+    return Post(text=post.text, blocks=[*post.blocks, section(text, choose)])
 
 
 def recognised(
@@ -255,7 +257,7 @@ def _inputs(idea: ShortFormAnswers) -> list[InputBlock]:
         **prefilled(idea.title, LIMITS["title"]),
     )
     return [
-        forms.field("title", LABELS["title"], title),
+        forms.field("title", LABELS["title"], title, required=True),
         forms.field("what", LABELS["description"], editor, required=True),
         forms.text(
             "where",
@@ -263,6 +265,7 @@ def _inputs(idea: ShortFormAnswers) -> list[InputBlock]:
             idea.where,
             limit=_PLACE_LIMIT,
             placeholder="Town or region, and country",
+            required=True,
         ),
         forms.text(
             "result",
@@ -277,14 +280,15 @@ def _inputs(idea: ShortFormAnswers) -> list[InputBlock]:
 
 
 def _permission(idea: ShortFormAnswers, licence: str) -> InputBlock:
-    label = f"It may be published under {group_labels.LICENCES.get(licence, licence)}"
-    block = forms.checkboxes(
+    name = group_labels.LICENCES.get(licence, licence)
+    block = forms.radios(
         MAY_PRINT,
-        "White paper",
-        {MAY_PRINT: label},
-        [MAY_PRINT] if idea.may_print else [],
-        descriptions={MAY_PRINT: _DECLARATION},
-        hint=_NOTE,
+        "Permission to publish",
+        _AUDIENCES,
+        _AUDIENCE_VALUES[idea.audience] if idea.audience else None,
+        descriptions={MAY_PRINT: f"It may be published under {name}."},
+        hint=_DECLARATION,
+        required=True,
     )
     element: Any = block.element
     element.action_id = CONSENT

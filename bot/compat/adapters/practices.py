@@ -17,6 +17,12 @@ from bot.services.practices.imports import StoredDraft, store_draft
 from storage.group import themes as theme_rows
 from storage.practices.queries import load
 from storage.tables import PersonRow, PracticeRow
+from templates.common.messages import Post, blocks_of
+from templates.practices.follow_ups import (
+    LESSONS_PURPOSE,
+    LESSONS_QUESTION,
+    lessons_button,
+)
 
 
 class Idea(ShortFormAnswers):
@@ -89,3 +95,12 @@ def of_ideas(session: Session) -> tuple[Author, ...]:
         for idea, person in rows
         if person.user_id and idea.submitted_at
     )
+
+
+def with_lessons_question(post: Post, practice: Practice) -> Post:
+    """Follow a confirmation with the question about the lessons, if that is open."""
+    if not follow_ups.open_lessons(practice):
+        return post
+    question = f"*{LESSONS_QUESTION}* {LESSONS_PURPOSE}"
+    blocks = blocks_of(post.blocks, question, lessons_button(practice))
+    return Post(text=post.text, blocks=blocks)

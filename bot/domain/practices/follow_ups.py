@@ -9,9 +9,13 @@ from bot.domain.practices.content import (
     LESSON_FIELDS,
     PracticeContent,
 )
+from bot.domain.practices.corrections import with_texts_of
+from bot.domain.practices.excerpts import for_editing
 from bot.domain.practices.extraction import extract_practice
+from bot.domain.practices.extraction.outline import sections_of
 from bot.domain.practices.models import Practice
 from bot.domain.practices.texts import readable_text
+from bot.domain.practices.validation import tidy
 
 # An author who has ignored this many questions in a row gets no more.
 MAX_UNANSWERED = 2
@@ -52,9 +56,11 @@ def open_lessons(practice: Practice) -> tuple[str, ...]:
 def open_questions(practice: Practice, *, has_themes: bool) -> tuple[str, ...]:
     """Return the empty fields that neither the text nor the author has covered."""
     content = practice.content
-    extracted = extract_practice(readable_text(content, "description"))
+    text = readable_text(content, "description")
+    extracted = extract_practice(text)
     skipped = {*practice.unknown, *(() if has_themes else ("themes",))}
-    skipped |= {name for name in ("resources", "problem") if getattr(extracted, name)}
+    topics = {section.topic for section in sections_of(text) if section.body}
+    skipped |= topics & {"resources", "problem"}
     if content.funding or extracted.funding:
         skipped.add("resources")
     if content.nuts_name:
@@ -64,6 +70,13 @@ def open_questions(practice: Practice, *, has_themes: bool) -> tuple[str, ...]:
         for name in FOLLOW_UP_FIELDS
         if name not in skipped and not getattr(content, name)
     )
+
+
+def only_fills_gaps(before: PracticeContent, after: PracticeContent) -> bool:
+    """Whether an answer only fills empty parts, perhaps by moving sentences there."""
+    empty = [name for name in FOLLOW_UP_FIELDS if not getattr(before, name)]
+    filled = with_texts_of(before, after, empty)
+    return tidy(for_editing(filled)) == tidy(for_editing(after))
 
 
 def next_question_time(now: datetime, zone: ZoneInfo) -> datetime:

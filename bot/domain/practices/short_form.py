@@ -9,7 +9,7 @@ from bot.domain.common.places.countries import COUNTRIES
 from bot.domain.common.rich_text import RichDocument, to_plain_text
 from bot.domain.common.sentences import sentence_spans
 from bot.domain.common.text import normalise, normalise_line, shorten
-from bot.domain.practices.content import FIELDS, PracticeContent
+from bot.domain.practices.content import FIELDS, PracticeContent, Visibility
 from bot.domain.practices.excerpts import for_editing, with_chosen
 from bot.domain.practices.texts import (
     document_of,
@@ -42,8 +42,9 @@ _HEADING_WORDS = 8
 class ShortFormAnswers:
     """The answers in the short form. Only ``what`` is needed to share an idea.
 
-    ``document`` is ``what`` with its formatting; ``may_print`` is the ticked box.
-    ``chosen`` are the ids of the sentences in ``what`` that state the result.
+    The author chooses ``may_print`` or ``is_group_only``; with neither, it is an idea.
+    ``document`` is ``what`` with its formatting. ``chosen`` are the ids of the
+    sentences in ``what`` that state the result.
     """
 
     title: str = ""
@@ -51,6 +52,7 @@ class ShortFormAnswers:
     where: str = ""
     result: str = ""
     may_print: bool = False
+    is_group_only: bool = False
     document: RichDocument | None = None
     chosen: tuple[str, ...] = ()
 
@@ -65,6 +67,18 @@ class ShortFormAnswers:
             result=readable_text(content, "evidence"),
             document=document,
         )
+
+    @property
+    def audience(self) -> Visibility | None:
+        """Who the author chose to share it with, if they did."""
+        if self.is_group_only:
+            return Visibility.SIG_ONLY
+        return Visibility.PUBLIC if self.may_print else None
+
+    def declaration(self, printed_name: str) -> Declaration:
+        """Return what the author confirms by choosing an audience."""
+        may_publish = self.audience is Visibility.PUBLIC
+        return replace(full_consent(printed_name), may_publish=may_publish)
 
     @property
     def lacks_country(self) -> bool:
@@ -88,6 +102,7 @@ class ShortFormAnswers:
         with suppress(InvalidInputError):  # ``check`` reports it
             content = with_chosen(content, "evidence", self.chosen, before=content)
         content = for_editing(content)
+        content = replace(content, visibility=self.audience or content.visibility)
         title = normalise_line(self.title) or _provisional_title(self.what)
         return replace(with_place(content, normalise_line(self.where)), title=title)
 
@@ -101,7 +116,7 @@ class ShortFormAnswers:
         }
         if not normalise(self.what):
             problems["what"] = _NO_DESCRIPTION
-        if self.may_print:
+        if self.audience:
             empty = [_INPUTS.get(name, name) for name in missing]
             empty += [] if normalise_line(self.title) else ["title"]
             problems |= {

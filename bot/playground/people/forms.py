@@ -74,6 +74,8 @@ def state_after_input(
             _resolve_selection(workspace, element, item, suggest=suggest)
             for item in items
         ]
+    elif isinstance(raw, list) and len(raw) == 1:
+        value = _resolve_selection(workspace, element, raw[0], suggest=suggest)
     else:
         value = _resolve_selection(workspace, element, raw, suggest=suggest)
     return {"type": kind, slot.key: value}

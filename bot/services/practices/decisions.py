@@ -1,6 +1,7 @@
 """Decisions on practices: accept, send back, reject, withdraw, supersede, publish."""
 
 from collections.abc import Mapping
+from dataclasses import replace
 
 from bot.domain.common.errors import (
     InvalidInputError,
@@ -23,6 +24,7 @@ from bot.services.practices.notifications import (
 )
 from bot.services.practices.queries import (
     lock_practice,
+    may_accept,
     own_by_nonce,
     require_event_permission,
 )
@@ -102,11 +104,22 @@ def _accept(
 ) -> Practice:
     practice = lock_practice(work, practice_id)
     if practice.status is PracticeStatus.ACCEPTED:
-        return practice
+        return _label_own(work, practice, label)
     _require_unbiased(work, practice)
     require_revision(practice, revision)
     accepted = practice.accept(work.now, label=label or practice.label)
     return _apply_decision(work, PracticeEvent.RULE, practice, accepted)
+
+
+def _label_own(
+    work: UserUnitOfWork, practice: Practice, label: PracticeLabel | None
+) -> Practice:
+    """Label a leader's own practice, which the form accepts without asking for one."""
+    is_own = practice.author_id == work.actor_id and may_accept(work, practice)
+    if not is_own or label is None or practice.label is not None:
+        return practice
+    labelled = replace(practice, label=label)
+    return apply_transition(work, PracticeEvent.RULE, practice, labelled)
 
 
 def require_revision(practice: Practice, revision: int | None) -> None:

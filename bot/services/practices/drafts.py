@@ -183,6 +183,7 @@ def submit(
     change: ContentChange,
     declaration: Declaration,
     needed: int = DEFAULT_REVIEWS,
+    accepts_own: bool = False,
 ) -> Practice:
     """Number the draft, record the consent and announce it, atomically.
 
@@ -197,12 +198,33 @@ def submit(
     number = sig_rows.next_number(work.session, work.sig.id, RecordKind.PRACTICE)
     practice = replace(draft, content=content).submit(number, work.now)
     practice = practice_rows.submit(work.session, practice, nonce)
-    if practice.number == number:  # otherwise a concurrent submission won
-        practice = record_consent(work, practice, declaration)
-        attach_to_surveys(work, practice)
-        notifications.log_and_notify(work, PracticeEvent.SUBMIT, practice, is_new=True)
-        notifications.ask_reviewers(work, practice, needed=needed)
-    return practice
+    if practice.number != number:  # a concurrent submission won
+        return practice
+    practice = record_consent(work, practice, declaration)
+    attach_to_surveys(work, practice)
+    notifications.log_and_notify(work, PracticeEvent.SUBMIT, practice, is_new=True)
+    return request_decision(work, practice, needed=needed, accepts_own=accepts_own)
+
+
+def request_decision(
+    work: UnitOfWork,
+    practice: Practice,
+    *,
+    needed: int,
+    accepts_own: bool,
+    was_idea: bool = False,
+) -> Practice:
+    """Pass a submitted practice to the reviewers, or to the leaders.
+
+    With ``accepts_own``, it is accepted at once if the decision would be its author's.
+    The forms ask for that; scripts expect submitting and accepting to be two steps.
+    """
+    is_own_decision = accepts_own and queries.may_accept(work, practice)
+    if not is_own_decision or notifications.has_reviewers(work):
+        notifications.ask_reviewers(work, practice, needed=needed, was_idea=was_idea)
+        return practice
+    accepted = practice.accept(work.now)
+    return notifications.apply_transition(work, PracticeEvent.RULE, practice, accepted)
 
 
 def _set_cluster(
@@ -254,7 +276,9 @@ def attach_to_surveys(work: UnitOfWork, practice: Practice) -> None:
         survey_links.link_practice(work.session, work.sig.id, survey_id, practice.id)
 
 
-def submit_idea(work: UnitOfWork, idea: Practice, *, needed: int) -> Practice:
+def submit_idea(
+    work: UnitOfWork, idea: Practice, *, needed: int, accepts_own: bool = False
+) -> Practice:
     """Submit a complete idea and request its reviews.
 
     It has already been announced, so in a group without reviewers the leaders are
@@ -263,8 +287,9 @@ def submit_idea(work: UnitOfWork, idea: Practice, *, needed: int) -> Practice:
     after = idea.submit(idea.number or 0, work.now)
     attach_to_surveys(work, idea)
     practice = notifications.apply_transition(work, PracticeEvent.SUBMIT, idea, after)
-    notifications.ask_reviewers(work, practice, needed=needed, was_idea=True)
-    return practice
+    return request_decision(
+        work, practice, needed=needed, accepts_own=accepts_own, was_idea=True
+    )
 
 
 def working_content(work: UserUnitOfWork, practice: Practice) -> PracticeContent:

@@ -76,6 +76,7 @@ def edit(
     change: ContentChange,
     declaration: Declaration | None = None,
     needed: int = DEFAULT_REVIEWS,
+    accepts_own: bool = False,
 ) -> PracticeEditResult:
     """Save a new revision of a practice.
 
@@ -96,7 +97,9 @@ def edit(
         practice = drafts.record_consent(work, practice, declaration)
     is_complete = practice.status is PracticeStatus.IDEA and declaration is not None
     if is_complete:
-        practice = drafts.submit_idea(work, practice, needed=needed)
+        practice = drafts.submit_idea(
+            work, practice, needed=needed, accepts_own=accepts_own
+        )
     practice_rows.delete_working_copy(work.session, practice.id, work.caller.person.id)
     return PracticeEditResult(
         practice=practice, content=content, is_saved=True, is_submitted=is_complete

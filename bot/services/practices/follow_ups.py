@@ -14,18 +14,28 @@ from bot.domain.common.errors import (
     NotFoundError,
     StaleVersionError,
 )
-from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.domain.common.outbox import (
+    MessageKind,
+    MessageState,
+    OutboxMessage,
+    SkipReason,
+)
 from bot.domain.common.permissions import Permission, may
 from bot.domain.practices import validation
-from bot.domain.practices.content import FOLLOW_UP_FIELDS, LESSON_FIELDS
+from bot.domain.practices.content import (
+    FOLLOW_UP_FIELDS,
+    LESSON_FIELDS,
+    PracticeContent,
+    Visibility,
+)
 from bot.domain.practices.follow_ups import (
     EARLIEST,
     LATEST,
-    MAX_UNANSWERED,
     FollowUpQuestion,
     is_question_age,
     is_short,
     next_question_time,
+    only_fills_gaps,
     open_lessons,
     open_questions,
     question_key,
@@ -47,6 +57,7 @@ from bot.services.practices.notifications import (
     load_practice,
     reachable_author,
     save_version,
+    store_version,
 )
 from bot.services.practices.queries import lock_editable, lock_practice, require_own
 from storage.common import outbox
@@ -55,7 +66,6 @@ from storage.common.outbox_plans import OutboxPlan, apply_plan, diff
 from storage.group import members as member_rows
 from storage.group import sigs as sig_rows
 from storage.group import themes as theme_rows
-from storage.group.unanswered import count_unanswered
 from storage.practices import follow_ups
 from storage.practices import records as practice_rows
 
@@ -78,18 +88,27 @@ def schedule_follow_ups(db: Database, clock: Clock) -> None:
 
 @message_loader
 def load_question(work: UnitOfWork, message: OutboxMessage) -> FollowUpQuestion | None:
-    """Load this week's question for an author, or None if there is none."""
+    """Load an author's question, unless they've had one since they last shared."""
     actor = member_rows.actor(work.session, work.sig.id, message.object_id)
     if actor is None or not may(actor, Permission.SUBMIT_PRACTICE, today=work.today):
         return None
-    ignored = count_unanswered(work.session, work.sig.id, message.object_id)
-    if ignored >= MAX_UNANSWERED:
-        return None
+    asked_at = _last_asked(work, message)
     for practice in follow_ups.of_author(work.session, work.sig.id, message.object_id):
-        question = next_question(work, practice) if _is_due(work, practice) else None
+        if not _is_due(work, practice, asked_at):
+            continue
+        question = next_question(work, practice)
         if question and question.name:
             return question
     return None
+
+
+def _last_asked(work: UnitOfWork, message: OutboxMessage) -> datetime | None:
+    """Return when the author's previous question went out, alone or in a digest."""
+    same = {"kind": message.kind, "object_id": message.object_id}
+    sent = work.find_messages(state=MessageState.SENT, **same)
+    in_digests = work.find_messages(reason=SkipReason.HELD_BACK, **same)
+    earlier = (each.due_at for each in (*sent, *in_digests) if each.id != message.id)
+    return max(earlier, default=None)
 
 
 @message_loader
@@ -182,10 +201,18 @@ def answer(
             revision += 1  # the one that is saved below
         edit = replace(working_copy, content=text, revision=revision)
         practice_rows.save_working_copy(work.session, edit)
-    practice = save_version(work, practice, content, needed=needed)
+    practice = _save_answer(work, practice, content, needed=needed)
     if is_about_lessons:
         practice = _skip(work, practice, open_lessons(practice))
     return next_question(work, practice)
+
+
+def _save_answer(
+    work: UserUnitOfWork, practice: Practice, content: PracticeContent, *, needed: int
+) -> Practice:
+    if practice.status in DECIDED and only_fills_gaps(practice.content, content):
+        return store_version(work, practice, content, needed=needed, is_accepted=True)
+    return save_version(work, practice, content, needed=needed)
 
 
 @command(Permission.SUBMIT_PRACTICE)
@@ -216,6 +243,7 @@ def confirm(
     practice_id: int,
     revision: int,
     needed: int = DEFAULT_REVIEWS,
+    accepts_own: bool = False,
 ) -> Practice:
     """Submit the revision of the caller's idea that they saw, with full consent.
 
@@ -228,9 +256,8 @@ def confirm(
     require_revision(practice, revision)
     declaration = full_consent(work.caller.person.display_name)
     drafts.require_submittable(work, practice.content, declaration)
-    return drafts.submit_idea(
-        work, drafts.record_consent(work, practice, declaration), needed=needed
-    )
+    practice = drafts.record_consent(work, practice, declaration)
+    return drafts.submit_idea(work, practice, needed=needed, accepts_own=accepts_own)
 
 
 def _due_messages(session: Session, now: datetime) -> Iterator[OutboxMessage]:
@@ -275,14 +302,17 @@ def _is_replaced_by_reminder(work: UnitOfWork, message: OutboxMessage) -> bool:
     return is_automatic and any(outbox.by_key(work.session, key) for key in keys)
 
 
-def _is_due(work: UnitOfWork, practice: Practice) -> bool:
+def _is_due(work: UnitOfWork, practice: Practice, asked_at: datetime | None) -> bool:
     """Return whether a question about this practice may be sent now."""
     shared_at = practice.submitted_at
     if not (
         shared_at
         and is_question_age(shared_at, work.now)
         and is_short(practice.content)
+        and practice.audience is Visibility.PUBLIC
     ):
+        return False
+    if asked_at and asked_at >= shared_at:
         return False
     if practice.status is not PracticeStatus.IDEA:
         return True

@@ -65,6 +65,7 @@ _TO_AUTHOR: Mapping[PracticeEvent, MessageKind] = {
 }
 # The author is notified of these only if someone else triggered them.
 _OWN_EVENTS = {
+    PracticeEvent.RULE,
     PracticeEvent.COMPLETE,
     PracticeEvent.EDIT,
     PracticeEvent.RESUBMIT,

@@ -21,7 +21,7 @@ from bot.domain.practices.drafts import (
 )
 from bot.domain.practices.extraction import extract_practice
 from bot.domain.practices.models import PracticeEvent
-from bot.domain.practices.short_form import full_consent, with_extracted_facts
+from bot.domain.practices.short_form import with_extracted_facts
 from bot.domain.practices.texts import readable_text
 from bot.services.group.unit_of_work import UserUnitOfWork, command
 from bot.services.practices import drafts, notifications
@@ -68,10 +68,12 @@ def share(
     idea: ShortFormAnswers,
     survey_id: int | None = None,
     needed: int = DEFAULT_REVIEWS,
+    accepts_own: bool = False,
 ) -> Practice:
-    """Number and announce a practice: submitted if it has consent, else an idea.
+    """Number and announce a practice: submitted if it has an audience, else an idea.
 
-    ``nonce`` makes this idempotent. ``survey_id`` is the survey that it answers.
+    ``nonce`` makes this idempotent. ``survey_id`` is the survey that it answers. For
+    ``accepts_own``, see ``drafts.request_decision``.
     """
     draft = drafts.get_or_build_draft(work, nonce)
     if draft.number is not None:
@@ -84,19 +86,20 @@ def share(
     content = drafts.with_guest_credit(work, content)
     draft = replace(draft, content=_validated_content(idea, content))
     number = sig_rows.next_number(work.session, work.sig.id, RecordKind.PRACTICE)
-    transition = draft.submit if idea.may_print else draft.share
+    transition = draft.submit if idea.audience else draft.share
     practice = practice_rows.submit(work.session, transition(number, work.now), nonce)
     if practice.number != number:  # a concurrent submission of the same form won
         return practice
     survey_links.link_practice(work.session, work.sig.id, survey_id, practice.id)
     drafts.attach_to_surveys(work, practice)
-    if not idea.may_print:
+    if not idea.audience:
         notifications.log_and_notify(work, PracticeEvent.SHARE, practice, is_new=True)
         return practice
-    practice = _with_consent(work, practice)
+    practice = _with_consent(work, practice, idea)
     notifications.log_and_notify(work, PracticeEvent.SUBMIT, practice, is_new=True)
-    notifications.ask_reviewers(work, practice, needed=needed)
-    return practice
+    return drafts.request_decision(
+        work, practice, needed=needed, accepts_own=accepts_own
+    )
 
 
 @command(Permission.SUBMIT_PRACTICE)
@@ -107,8 +110,9 @@ def complete(
     revision: int,
     idea: ShortFormAnswers,
     needed: int = DEFAULT_REVIEWS,
+    accepts_own: bool = False,
 ) -> Practice:
-    """Save the short form of the caller's idea, and submit it if it has consent.
+    """Save the short form of the caller's idea, and submit it if it has an audience.
 
     ``revision`` is the one that the form showed. Idempotent.
     """
@@ -124,9 +128,10 @@ def complete(
     if not is_idea:
         return practice
     practice = notifications.save_version(work, practice, content, needed=needed)
-    if not idea.may_print:
+    if not idea.audience:
         return practice
-    return drafts.submit_idea(work, _with_consent(work, practice), needed=needed)
+    practice = _with_consent(work, practice, idea)
+    return drafts.submit_idea(work, practice, needed=needed, accepts_own=accepts_own)
 
 
 def _validated_content(
@@ -137,6 +142,8 @@ def _validated_content(
     return content
 
 
-def _with_consent(work: UserUnitOfWork, practice: Practice) -> Practice:
-    declaration = full_consent(work.caller.person.display_name)
+def _with_consent(
+    work: UserUnitOfWork, practice: Practice, idea: ShortFormAnswers
+) -> Practice:
+    declaration = idea.declaration(work.caller.person.display_name)
     return drafts.record_consent(work, practice, declaration)
