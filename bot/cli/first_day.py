@@ -170,10 +170,10 @@ def _share_five(
     stage: DemoStage, bruno: SimulatedUser, clara: SimulatedUser, david: SimulatedUser
 ) -> None:
     stage.type_command(bruno, "/practice")
-    _share(stage, bruno, "fills in the form and ticks the box.", _FORM_VALUES)
+    _share(stage, bruno, "fills in the form and shares it.", _FORM_VALUES)
     stage.narrate(clara, "types /practice, followed by a description:", _COMMAND_TEXT)
     clara.command("/practice", _COMMAND_TEXT, channel=CHANNEL)
-    _share(stage, clara, "checks the prefilled form and ticks the box.")
+    _share(stage, clara, "checks the prefilled form and shares it.")
     stage.narrate(
         david, "pastes a description into a message to Convenor:", _DIRECT_MESSAGE
     )
@@ -185,14 +185,14 @@ def _share_five(
     _check_and_share(stage, clara, _WORD_PARAGRAPHS[0])
     message = bruno.say(CHANNEL, _CHANNEL_MESSAGE)
     bruno.message_shortcut(SAVE_SHORTCUT, CHANNEL, message.ts)
-    _share(stage, bruno, "chooses [Save as practice] on a message, and ticks the box.")
+    _share(stage, bruno, "chooses [Save as practice] on a message, and shares it.")
 
 
 def _check_and_share(stage: DemoStage, author: SimulatedUser, title: str) -> None:
     reply = stage.wait_for(author.direct_messages, "looks like a practice", title)
     stage.narrate(author, "sees:", reply.text)
     author.press(reply, "Check and share")
-    _share(stage, author, "presses [Check and share], and ticks the box.")
+    _share(stage, author, "presses [Check and share], and shares it.")
 
 
 def _share(
@@ -201,7 +201,7 @@ def _share(
     narration: str,
     values: Mapping[str, str] | None = None,
 ) -> None:
-    _submit(stage, author, "practice_idea", {**(values or {}), "publish": ["publish"]})
+    _submit(stage, author, "practice_idea", {**(values or {}), "publish": "publish"})
     stage.narrate(author, narration)
 
 

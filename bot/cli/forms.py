@@ -23,6 +23,8 @@ from bot.domain.group.themes import DEFAULT_THEMES
 from bot.domain.imports.spreadsheets.columns import ColumnMapping, TableKind
 from bot.domain.practices import offline_form
 from bot.domain.practices.extraction import extract_practice
+from bot.domain.practices.extraction.practice import omitted_credits
+from bot.domain.practices.extraction.tables import text_of
 from bot.domain.practices.offline_form import ParsedForm, ParsedPractice
 from bot.sandbox import run
 from bot.services import exchange, practices
@@ -44,6 +46,7 @@ from templates.imports import spreadsheets as spreadsheet_views
 from templates.practices import exports as practice_exports
 from templates.practices import imports as practice_imports
 from templates.practices import offline_form as offline_form_views
+from templates.practices.short_form import credits_note
 
 commands = typer.Typer(
     help="Collect practices from people outside Slack.", no_args_is_help=True
@@ -208,9 +211,12 @@ class FileImport:
         (name, data) = self.source
         sig = setup.get_or_only(db, self.sig_id)
         if name.lower().endswith(_DOCUMENT_SUFFIXES):
-            practice = ParsedPractice(content=run(extract_practice, text))
+            document = read_document(name, data)
+            full_text = text_of(document)
+            practice = ParsedPractice(content=run(extract_practice, full_text))
             parsed = ParsedForm(digest=digest(text), practices=[practice])
-            for omission in read_document(name, data).omissions:
+            note = credits_note(run(omitted_credits, full_text))
+            for omission in (*document.omissions, *note):
                 typer.echo(omission)
         else:
             questions = offline_form_views.questions(

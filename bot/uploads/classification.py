@@ -81,8 +81,14 @@ def _native_format(name: str, data: bytes) -> ContentKind | None:
         return ContentKind.PAPER
     if name and _is_export(data) and not workbooks.is_table(data):
         return ContentKind.EXPORT
-    is_form = name and (workbooks.is_form(data) or _is_partial_form(name, data))
+    is_form = name and (_is_form(name, data) or _is_partial_form(name, data))
     return ContentKind.FORM if is_form else None
+
+
+def _is_form(name: str, data: bytes) -> bool:
+    if not workbooks.is_form(data):
+        return False
+    return _is_csv(name) or not workbooks.is_case_study(name, data)
 
 
 def _is_export(data: bytes) -> bool:

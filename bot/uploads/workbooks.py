@@ -11,8 +11,12 @@ from bot.documents.word.document import WordDocument
 from bot.domain.common.errors import ConvenorError, InvalidInputError
 from bot.domain.common.files import reimport
 from bot.domain.common.files.encodings import CODE_PAGES, decode
+from bot.domain.group.themes import DEFAULT_THEMES
 from bot.domain.imports.spreadsheets import detection
 from bot.domain.imports.spreadsheets.detection import MAX_COLUMNS, SheetGrid
+from bot.domain.practices import offline_form
+from bot.domain.practices.extraction.tables import is_fact_sheet
+from bot.domain.practices.extraction.vocabulary import topic_of
 from bot.domain.practices.offline_form import markdown
 from bot.domain.practices.offline_form.answers import find_question, index_questions
 from bot.domain.whitepaper.markup.markers import MAX_BYTES
@@ -69,7 +73,8 @@ def _is_mostly_tables(data: bytes) -> bool:
         return isinstance(document, Workbook)
     try:
         tables = sheets(file)
-        has_records = any(detection.detect_tables(table, {}) for table in tables)
+        lists = (table for table in tables if not is_fact_sheet(table.rows))
+        has_records = any(detection.detect_tables(table, {}) for table in lists)
     except ConvenorError:
         return False
     table_size = sum(len(cell) for s in tables for row in s.rows for cell in row)
@@ -95,6 +100,14 @@ def is_form(data: bytes) -> bool:
     return _is_form(lines) or _has_form_layout(sheet)
 
 
+def is_case_study(name: str, data: bytes) -> bool:
+    """Whether a text file that resembles the offline form is someone's own text."""
+    lines = decode(data, _SAVE_AS).text[:_HEAD].splitlines()
+    has_columns = any("\t" in line for line in lines)
+    has_headings = not has_columns and _count_questions(lines) > 1
+    return has_headings and _is_case_study(name, data, lines)
+
+
 def to_original_format(name: str, data: bytes) -> tuple[str, bytes]:
     """Convert a Convenor form or table saved by Word or Excel back to text.
 
@@ -111,15 +124,45 @@ def to_original_format(name: str, data: bytes) -> tuple[str, bytes]:
 @isolated
 def _as_own_text(name: str, data: bytes) -> tuple[str, bytes] | None:
     try:
-        if export := next(filter(_is_own_export, sheets(data)), None):
-            return f"{name}.csv", export.as_csv
+        export = next(filter(_is_own_export, sheets(data)), None)
     except ConvenorError:
         return None  # the next reader will report the error
     document = read_document(name, data)
+    if export and isinstance(document, WordDocument) and _has_form_layout(export):
+        cells = [cell for row in export.rows for cell in row]
+        return _unless_case_study(f"{name}.csv", export.as_csv, cells)
+    if export:
+        return f"{name}.csv", export.as_csv
     if not isinstance(document, WordDocument) or _is_mostly_tables(data):
         return None
     lines = [*_form_lines(document)]
-    return (f"{name}.md", "\n\n".join(lines).encode()) if _is_form(lines) else None
+    if not _is_form(lines):
+        return None
+    return _unless_case_study(f"{name}.md", "\n\n".join(lines).encode(), lines)
+
+
+def _unless_case_study(
+    name: str, data: bytes, lines: Sequence[str]
+) -> tuple[str, bytes] | None:
+    return None if _is_case_study(name, data, lines) else (name, data)
+
+
+def _is_case_study(name: str, data: bytes, lines: Sequence[str]) -> bool:
+    """Whether a document only shares some headings with the offline form.
+
+    It is read as the form only where that works, and gets more out of it.
+    """
+    if _has_form_marks(lines) or _count_questions(lines) >= _MIN_ROW_QUESTIONS:
+        return False
+    try:
+        questions = offline_form_views.questions(DEFAULT_THEMES)
+        form = offline_form.read(name, data, questions)
+    except InvalidInputError:
+        return True
+    if form.problems or not all(each.content.title for each in form.practices):
+        return True
+    other_labels = [line for line in lines if not topic_of(line)]
+    return len(form.practices) == 1 and not _count_questions(other_labels)
 
 
 @isolated
@@ -195,12 +238,15 @@ def _count_questions(lines: Sequence[str]) -> int:
 
 def _is_form(lines: Sequence[str]) -> bool:
     """Return whether the lines have the form's title or hints, or many questions."""
-    is_marked = any(
+    return _count_questions(lines) >= (1 if _has_form_marks(lines) else _FORM_QUESTIONS)
+
+
+def _has_form_marks(lines: Sequence[str]) -> bool:
+    return any(
         line.strip().lower() == f"# {markdown.PRACTICE_HEADING}".lower()
         or line.lstrip().startswith(markdown.HELP)
         for line in lines[:_FORM_LINES]
     )
-    return _count_questions(lines) >= (1 if is_marked else _FORM_QUESTIONS)
 
 
 def _form_lines(document: WordDocument) -> Iterator[str]:

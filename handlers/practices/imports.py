@@ -30,7 +30,7 @@ from bot.slack.router import AfterAck, Request, Router
 from bot.slack.scopes import PROPOSE_SHORTCUT, SAVE_SHORTCUT
 from bot.uploads import workbooks
 from handlers.group.old_uploads import require_no_erasure_since
-from handlers.practices.short_form import open_draft
+from handlers.practices.short_form import omissions_of, open_draft
 from templates.common import forms
 from templates.practices import imports as practice_imports
 from templates.practices import offline_form as offline_form_views
@@ -180,7 +180,7 @@ def _open_draft(request: Request, document: RichDocument, permalink: str) -> Non
     content = practice_from_document(document, permalink)
     text = to_plain_text(document)
     draft = request.save(practices.draft_from_text, text=text, content=content)
-    open_draft(request, draft.practice)
+    open_draft(request, draft.practice, omissions=omissions_of(text))
 
 
 def _submit_group(request: Request) -> View | None:

@@ -25,6 +25,9 @@ from bot.domain.practices.drafts import (
     with_defaults,
 )
 from bot.domain.practices.extraction import extract_practice
+from bot.domain.practices.extraction.practice import omitted_credits, undivided
+from bot.domain.practices.extraction.titles import with_labelled_title
+from bot.domain.practices.texts import readable_text
 from bot.domain.practices.validation import missing_fields
 from bot.services import practices
 from bot.services.group import members
@@ -59,7 +62,7 @@ def bind(on: Router) -> None:
 
 
 def free_text_command(request: Request, text: str) -> None:
-    if is_description(text):
+    if _has_text(text):
         new_command(request, text)
     elif is_reference(text, RecordKind.PRACTICE):
         request.redispatch({"command": COMMAND, "text": f"show {text}"})
@@ -69,15 +72,26 @@ def free_text_command(request: Request, text: str) -> None:
 
 
 def new_command(request: Request, text: str) -> None:
+    has_text = _has_text(text)
+    text = with_labelled_title(text)
     try:
-        if is_description(text):
+        if has_text:
             content = sandbox.run_on_text(extract_practice, text)
             draft = request.save(practices.draft_from_text, text=text, content=content)
-            open_draft(request, draft.practice)
+            open_draft(request, draft.practice, omissions=omissions_of(text))
         else:
             open_new(request, PracticeContent(title=text))
     except NewcomerError as error:
         _open_for_newcomer(request, error, text)
+
+
+def _has_text(text: str) -> bool:
+    return is_description(text) or with_labelled_title(text) != text
+
+
+def omissions_of(text: str) -> tuple[str, ...]:
+    """Return what to tell an author about the lines left out of their text."""
+    return short_form.credits_note(sandbox.run_on_text(omitted_credits, text))
 
 
 def _start_with_title(request: Request) -> None:
@@ -154,8 +168,8 @@ def _open_for_newcomer(request: Request, error: NewcomerError, text: str) -> Non
         sandbox.run_on_text(extract_practice, text), PracticeContent(country=country)
     )
     idea = ShortFormAnswers.of(content)
-    description = text.removeprefix(idea.title).strip() if "\n" in text else text
-    idea = replace(idea, what=description, document=None)
+    whole = ShortFormAnswers.of(sandbox.run_on_text(undivided, text))
+    idea = replace(idea, what=whole.what or text, document=whole.document)
     if not text:
         idea = _newcomer_draft(request, arrival.sig.id) or idea
     view = short_form.newcomer_view(
@@ -164,6 +178,7 @@ def _open_for_newcomer(request: Request, error: NewcomerError, text: str) -> Non
         licence=arrival.sig.licence,
         group=arrival.sig.name if arrival.is_new else None,
         clusters=arrival.clusters if arrival.asks_cluster else None,
+        omissions=omissions_of(text),
     )
     request.open_modal(view)
 
@@ -215,7 +230,9 @@ def _continue(request: Request) -> None:
     if practice.status is PracticeStatus.IDEA and is_own:
         _open_idea(request, practice)
     elif practice.status is PracticeStatus.DRAFT and is_from_text(practice):
-        open_draft(request, practice)
+        omits_author = request.value.endswith(short_form.WITHOUT_AUTHOR)
+        omissions = [short_form.AUTHOR_LEFT_OUT] if omits_author else []
+        open_draft(request, practice, omissions=omissions)
     else:
         long_form_handlers.open_long_form(request, practice)
 
@@ -332,7 +349,11 @@ def _confirmation(request: Request, practice: Practice) -> Post:
     else:
         post = long_form_handlers.submission_confirmation(request, practice)
     _, answers = long_form_handlers.read_submission(request)
-    if answers.idea and answers.idea.lacks_country and practice.content.country:
+    idea = answers.idea or ShortFormAnswers()
+    saved = " ".join(readable_text(practice.content, "description").split())
+    omitted = [line for line in omitted_credits(idea.what) if line not in saved]
+    post = short_form.with_omissions(post, short_form.credits_note(omitted))
+    if idea.lacks_country and practice.content.country:
         return short_form.with_assumed_country(post, practice)
     return post
 

@@ -14,6 +14,7 @@ from slack_sdk.models.blocks import (
 from slack_sdk.models.views import View
 
 from bot.domain.common.rich_text import to_slack
+from bot.domain.common.text import shorten
 from bot.domain.group.clusters import Cluster
 from bot.domain.practices import LIMITS, Practice, PracticeContent, ShortFormAnswers
 from bot.domain.practices.content import LABELS, PLACE_LABEL, Visibility
@@ -21,7 +22,15 @@ from bot.domain.practices.short_form import is_ready_to_print, missing_answers, 
 from bot.domain.practices.texts import plain_document
 from templates.common import forms, requirements
 from templates.common.expandable import SEPARATE_VALUE, ExpandableModal, report_changes
-from templates.common.messages import Content, Post, button, paragraph, row, section
+from templates.common.messages import (
+    Content,
+    Post,
+    blocks_of,
+    button,
+    paragraph,
+    row,
+    section,
+)
 from templates.common.text import mrkdwn, prefilled, truncate
 from templates.common.words import series
 from templates.group import labels as group_labels
@@ -42,6 +51,9 @@ from templates.practices.form import (
 MORE = "practice_more_questions"
 CONSENT = "practice_consent"
 NEWCOMER_VALUE = "practice_first_value"
+# Ends a button's value. The draft itself keeps no trace of the name.
+WITHOUT_AUTHOR = ":::1"
+AUTHOR_LEFT_OUT = "I left out the author's name and contact details."
 # Slack's limit for a plain text input
 # (https://docs.slack.dev/reference/block-kit/block-elements/plain-text-input-element).
 _RESULT_LIMIT = 3000
@@ -106,6 +118,7 @@ def newcomer_view(
     licence: str,
     group: str | None,
     clusters: Sequence[Cluster] | None,
+    omissions: Sequence[str] = (),
 ) -> View:
     """Return the form with the privacy notice, for a user who joins by submitting it.
 
@@ -117,6 +130,7 @@ def newcomer_view(
         element.action_id = NEWCOMER_VALUE
         report_changes(block)
     blocks = (
+        _omissions_note(omissions),
         inputs,
         None if clusters is None else member_modals.cluster_input(clusters),
         privacy_notice.short_notice(state.sig_id or 0),
@@ -214,7 +228,11 @@ def with_cluster_request(post: Post, sig_id: int) -> Post:
 
 
 def recognised(
-    draft: Practice, other: ButtonElement, *, omissions: Sequence[str] = ()
+    draft: Practice,
+    other: ButtonElement,
+    *,
+    omissions: Sequence[str] = (),
+    omits_author: bool = False,
 ) -> Post:
     """Say that a file or a text has been saved as a draft, and offer its form."""
     title = (
@@ -225,10 +243,25 @@ def recognised(
         "could. No one else can see it until you share it."
     )
     text = "\n".join((text, *map(mrkdwn, omissions)))
-    review = practice_buttons.button(
-        "Check and share", practice_buttons.CONTINUE, draft, style="primary"
+    value = practice_buttons.value_of(draft) + (WITHOUT_AUTHOR if omits_author else "")
+    review = button(
+        "Check and share", practice_buttons.CONTINUE, value, style="primary"
     )
     return paragraph(text, review, other)
+
+
+def credits_note(lines: Sequence[str]) -> tuple[str, ...]:
+    """Return the sentence that quotes the omitted authors, if there are any."""
+    if not lines:
+        return ()
+    quoted = shorten(" / ".join(lines), _CONTACTS_LIMIT)
+    return (f"{AUTHOR_LEFT_OUT.removesuffix('.')}: “{quoted}”",)
+
+
+def with_omissions(post: Post, omissions: Sequence[str]) -> Post:
+    """Add to a confirmation what was left out of the text."""
+    blocks = blocks_of(post.blocks, _omissions_note(omissions))
+    return Post(text=post.text, blocks=blocks)
 
 
 def already_shared(practice: Practice) -> Post:
@@ -272,7 +305,7 @@ def _inputs(idea: ShortFormAnswers) -> list[InputBlock]:
             LABELS["evidence"],
             idea.result,
             limit=_RESULT_LIMIT,
-            lines=bool(idea.result),  # one line keeps the blank form on one screen
+            lines=True,  # one line would run pasted bullets together
             placeholder="One sentence, ideally with a figure",
         ),
         *_result_menu(idea),

@@ -1,11 +1,12 @@
 """Reduces the tree of a Word file to headings, paragraphs, items, rows and notes."""
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
 from bot.documents.blocks import as_cell, link_note, with_visual_headings
 from bot.documents.word.body import NOTE_MARK, PARAGRAPHS
 from bot.documents.word.numbering import ITEM
-from bot.domain.common.files.documents import TextBlock, row
+from bot.domain.common.files.documents import TextBlock, as_text, row
 from bot.domain.common.files.html_tree import HtmlElement
 
 _LEVELS = {f"h{level}": level for level in range(1, 7)}
@@ -88,7 +89,7 @@ def _row(line: HtmlElement) -> Iterator[TextBlock]:
     for cell, blocks in zip(line.elements(), cells, strict=True):
         texts.append(as_cell(blocks))
         texts += [""] * (int(cell.attributes.get("colspan", 1)) - 1)
-    yield row(texts)
+    yield replace(row(texts), cell_texts=tuple(map(as_text, cells)))
 
 
 def _is_page_column(cell: Sequence[TextBlock]) -> bool:

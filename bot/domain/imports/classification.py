@@ -3,7 +3,11 @@
 import re
 
 from bot.domain.common.files.content import LINK, ContentKind
-from bot.domain.practices.extraction.practice import extract_practice, mentions_result
+from bot.domain.practices.extraction.practice import (
+    extract_practice,
+    mentions_result,
+    states_problem,
+)
 from bot.domain.practices.validation import LIMITS
 
 # Thresholds for ``looks_like_notes``: probably notes, and possibly notes.
@@ -46,6 +50,6 @@ def classify_prose(name: str, text: str, *, notes: float) -> ContentKind | None:
         return ContentKind.PRACTICE
     extracted = extract_practice(text)
     is_titled_file = name and extracted.title and extracted.description
-    if is_titled_file or extracted.evidence or extracted.problem:
+    if is_titled_file or extracted.evidence or states_problem(text):
         return ContentKind.PRACTICE
     return ContentKind.PRACTICE if mentions_result(text) else None

@@ -201,7 +201,8 @@ class PracticeContent:
     ] = ""
     problem: Annotated[
         str,
-        LongText(rich=500),
+        # A document's "Background" often runs to several paragraphs.
+        LongText(rich=3000),
         FieldLabel(
             "The challenge",
             "What problem does it solve? Two or three sentences.",

@@ -136,7 +136,10 @@ def practice_from_document(
     """
     content = extract_practice(to_plain_text(document))
     rest = _without_title(document, content.title)
-    if _words(to_plain_text(rest)) == _words(readable_text(content, "description")):
+    text = to_plain_text(rest)
+    gains_headings = "description" in content.formatted and rest == plain_document(text)
+    is_whole = _words(text) == _words(readable_text(content, "description"))
+    if is_whole and not gains_headings:
         content = with_document(content, "description", rest)
     if is_web_link(permalink):
         content = replace(content, links=(*content.links[: MAX_LINKS - 1], permalink))

@@ -61,6 +61,8 @@ def open_questions(practice: Practice, *, has_themes: bool) -> tuple[str, ...]:
     skipped = {*practice.unknown, *(() if has_themes else ("themes",))}
     topics = {section.topic for section in sections_of(text) if section.body}
     skipped |= topics & {"resources", "problem"}
+    if "background" in topics:
+        skipped.add("problem")
     if content.funding or extracted.funding:
         skipped.add("resources")
     if content.nuts_name:

@@ -81,7 +81,10 @@ HINTS: Mapping[str, tuple[str, ...]] = {
         ),
     ),
     "title_original": ("As people call it at home. Up to 150 characters.",),
-    "problem": ("Two or three sentences. Up to 500 characters.",),
+    "problem": (
+        "Two or three sentences. Up to 500 characters.",
+        "What problem does it solve? Two or three sentences. Up to 500 characters.",
+    ),
     "summary": ("One sentence: what is it and who gains? Up to 160 characters.",),
     "description": (
         (

@@ -20,6 +20,7 @@ from bot.domain.practices.drafts import (
     with_defaults,
 )
 from bot.domain.practices.extraction import extract_practice
+from bot.domain.practices.extraction.practice import divided
 from bot.domain.practices.models import PracticeEvent
 from bot.domain.practices.short_form import with_extracted_facts
 from bot.domain.practices.texts import readable_text
@@ -84,7 +85,10 @@ def share(
             short_form_defaults(content), extract_practice(idea.what)
         )
     content = drafts.with_guest_credit(work, content)
-    draft = replace(draft, content=_validated_content(idea, content))
+    content = _validated_content(idea, content)
+    if idea.audience and not draft.id:
+        content = validation.tidy(divided(content))
+    draft = replace(draft, content=content)
     number = sig_rows.next_number(work.session, work.sig.id, RecordKind.PRACTICE)
     transition = draft.submit if idea.audience else draft.share
     practice = practice_rows.submit(work.session, transition(number, work.now), nonce)

@@ -182,7 +182,7 @@ def test_practices_from_five_sources_reach_first_draft(empty):
     form = day.form(day.bruno, "practice_idea")
     assert input_names(form) == ["title", "what", "where", "result", "publish"]
     (consent,) = form["state"]["values"]["publish"].values()
-    assert not consent["selected_options"]
+    assert not consent["selected_option"]
     values = {
         "title": in_form,
         "what": "We call.",
@@ -274,7 +274,8 @@ def test_pasted_link_becomes_practice_link(day):
     day.bruno.press(
         day.direct_message(day.bruno, "looks like a practice"), "Check and share"
     )
-    day.submit(day.bruno, "practice_idea", {"what": "Wound care by video"})
+    values = {"title": "Wounds", "what": "Wound care by video", "result": "Good"}
+    day.submit(day.bruno, "practice_idea", values | PUBLISH)
 
     day.type(day.bruno, "/practice", "show P-1")
     day.stage.ephemeral(day.bruno, "Wound care by video", link)

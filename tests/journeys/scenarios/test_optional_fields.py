@@ -32,7 +32,6 @@ ALTERNATIVES = {
     ("outline_new", "title"),  # or a standard section
     ("poll_new", "day_1"),  # or any two other options
     ("practice_import", "file"),  # or a pasted table
-    ("practice_step_2", "evidence"),  # or a sentence from the text
     ("practice_question", "removed_text"),  # unless no sentence is removed
     ("practice_step_2", "removed_text"),
     ("privacy_other", "account"),  # or a person without Slack

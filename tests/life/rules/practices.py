@@ -20,7 +20,7 @@ def share_practice(group):
 
 
 def share(person, **values):
-    consent = [] if person.is_reserved else ["publish"]
+    consent = "group" if person.is_reserved else "publish"
     person.type("/practice")
     person.submit(title=..., where=..., result=..., publish=consent, **values)
 

@@ -380,7 +380,7 @@ def test_everyday_heading_moves_its_text_to_a_field(heading, field):
 
 
 def test_section_too_long_for_its_field_is_not_copied():
-    text = "Homes called an ambulance for every doubt. " * 20
+    text = "Homes called an ambulance for every doubt. " * 80
 
     content = extract_practice(f"{BODY}\n\nChallenge\n{text}")
 

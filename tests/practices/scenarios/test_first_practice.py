@@ -139,3 +139,14 @@ def test_outdated_accept_shows_the_current_text(slack, convenor, member, chair):
     chair.press(current, "Accept")
     wait_for(slack, chair, "It will be in the next draft")
     assert load_practice(convenor).accepted_revision == 2
+
+
+@pytest.mark.parametrize(
+    ("role", "author"), [("reviewer", "UCHAIR"), ("editor", "UOTHER")]
+)
+def test_own_practice_waits_if_others_must_decide(slack, convenor, role, author):
+    assign_role(convenor.deps.db, CHANNEL, "UOTHER", role, "LV")
+
+    share(slack, slack.person(author))
+
+    assert load_practice(convenor).status is PracticeStatus.SUBMITTED

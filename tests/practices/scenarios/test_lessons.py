@@ -1,6 +1,13 @@
 """Choosing the result, the difficulty and the advice from one's own text."""
 
 import pytest
+from slack_sdk import WebClient
+from slack_sdk.models.blocks import StaticSelectElement
+
+from bot.domain.practices.excerpts import sentence_choices
+from templates.common.messages import section
+from templates.practices.follow_ups import CHOOSE_DIFFICULTY
+from templates.practices.sentence_menus import sentence_option
 
 from support.groups import assign_role
 from support.practices.scenarios_reviews import load_practice
@@ -56,11 +63,17 @@ def share(slack, person):
     return messages_with(person, CHANNEL, "has been sent")[-1]
 
 
-def test_lessons_take_four_presses_and_no_typing(slack, convenor, member):
-    confirmation = share(slack, member)
-    (menu,) = [b["accessory"] for b in confirmation.blocks if "accessory" in b]
+def test_menu_in_an_earlier_receipt_opens_the_lessons(slack, convenor, member):
+    share(slack, member)
+    choices = sentence_choices(load_practice(convenor).content, "difficulties")
+    options = [sentence_option(f"1:1:{key}", text) for key, text in choices.items()]
+    menu = StaticSelectElement(action_id=CHOOSE_DIFFICULTY, options=options)
+    WebClient(slack.bot_token, base_url=slack.api_url).chat_postEphemeral(
+        channel=CHANNEL, user=member.id, text="Old", blocks=[section("Old", menu)]
+    )
+    (receipt,) = messages_with(member, CHANNEL, "Old")
 
-    member.choose(confirmation, menu["action_id"], value_of(menu, "The grant"))
+    member.choose(receipt, CHOOSE_DIFFICULTY, "The grant ends in May.")
     slack.wait_until(lambda: member.view is not None)
     assert "Suggested: Funding" in str(member.view)
     assert "initial_options" not in element_of(member, "difficulty_kinds")
@@ -83,7 +96,7 @@ def test_lessons_that_are_left_empty_are_not_asked_again(slack, convenor, member
 
     assert member.submit().errors == {}
 
-    slack.wait_until(lambda: messages_with(member, CHANNEL, "The challenge"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "Thank you!"))
     assert load_practice(convenor).unknown == ("difficulty_kinds", "transfer")
 
 
@@ -152,6 +165,7 @@ def test_swapped_result_returns_to_the_description(slack, convenor, member):
     assert member.submit().errors == {}
     member.fill({"evidence": ""})
     choose(member, "evidence", "The grant")
+    slack.wait_until(lambda: "evidence" not in required_inputs(member))
     member.submit()
     member.fill({"removed_text": "keep"})
 

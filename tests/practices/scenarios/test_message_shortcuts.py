@@ -223,11 +223,9 @@ def test_propose_opens_form_in_only_group(slack, convenor):
     slack.wait_until(lambda: member.view is not None)
 
     assert member.view["callback_id"] == "practice_idea"
-    member.fill({"what": "We call every patient"})
+    member.fill(REST | {"title": "Calls", "what": "We call every patient"})
     assert member.submit().errors == {}
-    slack.wait_until(
-        lambda: messages_with(member, CHANNEL, "has been saved as an idea")
-    )
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "has been sent"))
 
 
 def test_user_without_group_gets_instructions(slack, convenor):

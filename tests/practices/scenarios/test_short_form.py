@@ -16,6 +16,7 @@ from storage.group import members
 from storage.tables import PracticeRow, UnsentFormRow
 from templates.common import forms
 from templates.common.expandable import autosave_key
+from templates.common.messages import with_blocks
 
 from support.groups import TEAM, assign_role
 from support.practices.scenarios_reviews import load_practice
@@ -33,6 +34,7 @@ from support.slack.forms import (
 
 CHANNEL = "CSIG"
 ANSWERS = {"what": "We call every patient.", "result": "Fewer come back"}
+COMPLETE = ANSWERS | {"title": "Calls", "where": "Estonia", "publish": "publish"}
 
 
 @pytest.fixture
@@ -41,7 +43,25 @@ def member(slack, convenor):
     return slack.person("UMEMBER")
 
 
+def as_in_earlier_release(slack, person):
+    """Give the open form the optional inputs and the checkbox that made ideas."""
+    box = forms.checkboxes("publish", "White paper", {"publish": "Yes"}, []).to_dict()
+    blocks = [
+        box if block["block_id"] == "publish" else dict(block)
+        for block in person.view["blocks"]
+    ]
+    for block in blocks:
+        if block["block_id"] in {"title", "where", "result"}:
+            block["optional"] = True
+    meta = forms.unpack_metadata(person.view) | {"required_if": {}}
+    view = with_blocks(person.view, blocks)
+    view["private_metadata"] = forms.pack_metadata(meta)
+    client = WebClient(slack.bot_token, base_url=slack.api_url)
+    client.views_update(view_id=person.view["id"], view=view)
+
+
 def share_idea(slack, person, **values):
+    as_in_earlier_release(slack, person)
     person.fill(ANSWERS | values)
     assert person.submit().errors == {}
     slack.wait_until(
@@ -93,7 +113,7 @@ def test_short_form_input_carries_over_to_long_form(slack, convenor, member):
 
 def test_shared_idea_can_be_completed_in_long_form(slack, convenor, member):
     open_short_form(slack, member, channel=CHANNEL)
-    member.press(share_idea(slack, member), "More questions")
+    member.press(share_idea(slack, member), "Edit")
     slack.wait_until(lambda: member.view is not None)
     member.fill({name: STEP_1[name] for name in ("summary", "problem", "themes")})
     assert member.submit().errors == {}
@@ -109,30 +129,26 @@ def test_shared_idea_can_be_completed_in_long_form(slack, convenor, member):
 
 def test_contact_details_warning_is_shown_once(slack, convenor, member):
     open_short_form(slack, member, channel=CHANNEL)
-    member.fill(ANSWERS | {"result": "Ask anna@example.org"})
+    member.fill(COMPLETE | {"result": "Ask anna@example.org"})
 
     assert member.submit().errors == {}
 
     assert "looks like contact details" in str(member.view)
     assert field_text(member.view, "result") == "Ask anna@example.org"
     assert member.submit().errors == {}
-    slack.wait_until(
-        lambda: messages_with(member, CHANNEL, "has been saved as an idea")
-    )
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "has been sent"))
     assert load_practice(convenor).content.evidence == "Ask anna@example.org"
 
 
 def test_contact_details_in_place_trigger_warning(slack, convenor, member):
     open_short_form(slack, member, channel=CHANNEL)
-    member.fill(ANSWERS | {"where": "Tartu, +372 5123 4567"})
+    member.fill(COMPLETE | {"where": "Tartu, +372 5123 4567"})
 
     assert member.submit().errors == {}
 
     assert "looks like contact details" in str(member.view)
     assert member.submit().errors == {}
-    slack.wait_until(
-        lambda: messages_with(member, CHANNEL, "has been saved as an idea")
-    )
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "has been sent"))
 
 
 def test_newcomer_joins_through_short_form(slack, convenor, member):
@@ -204,7 +220,7 @@ def test_duplicate_delivery_creates_one_idea(slack, convenor, member):
     share_idea(slack, member)
 
     open_short_form(slack, member, channel=CHANNEL)
-    member.fill(ANSWERS)
+    member.fill(COMPLETE)
     assert member.submit().errors == {}
     slack.wait_until(lambda: messages_with(member, CHANNEL, "*P-2*"))
 
@@ -266,7 +282,7 @@ def test_follow_up_answer_leads_to_next_question(slack, convenor, member):
     member.press(next_question, "I don't know")
     slack.wait_until(lambda: "The challenge" not in member.direct_messages()[1].text)
     member.press(member.direct_messages()[1], "Not now")
-    slack.wait_until(lambda: "next week" in member.direct_messages()[1].text)
+    slack.wait_until(lambda: "any time" in member.direct_messages()[1].text)
 
     idea = load_practice(convenor)
     assert idea.content.transfer == "Start small"
@@ -319,17 +335,17 @@ def test_idea_is_told_only_what_it_lacks(slack, convenor, answers, needed):
 
 
 @pytest.mark.parametrize("user", ["UMEMBER", "UNEW"])
-def test_answers_are_required_while_consent_is_ticked(slack, member, user):
+def test_result_can_be_chosen_instead_of_typed(slack, member, user):
     person = slack.person(user)
     open_short_form(slack, person, channel=CHANNEL)
     before = required_inputs(person)
 
-    person.fill({"what": "We call.", "publish": ["publish"]})
-    slack.wait_until(lambda: {"title", "where", "result"} < {*required_inputs(person)})
-    person.fill({"publish": []})
-    slack.wait_until(lambda: required_inputs(person) == before)
+    person.fill({"what": "We call. Fewer come back.", "publish": "publish"})
+    slack.wait_until(lambda: "evidence_sentences" in str(person.view["blocks"]))
+    assert required_inputs(person) == before
+    person.fill({"evidence_sentences": ["Fewer come back."]})
 
-    assert field_text(person.view, "what") == "We call."
+    slack.wait_until(lambda: "result" not in required_inputs(person))
 
 
 def test_closed_form_is_restored_without_consent(slack, convenor, member):
@@ -351,8 +367,10 @@ def test_closed_form_is_restored_without_consent(slack, convenor, member):
     assert "your consent" in str(member.view["blocks"][0])
 
     assert {name: field_text(member.view, name) for name in typed} == typed
+    assert not forms.read_values(member.view)["publish"]
+    member.fill({"publish": "group"})
     assert member.submit().errors == {}
-    assert load_practice(convenor).consent is None
+    assert not load_practice(convenor).consent.publish
     slack.wait_until(lambda: not saved())
 
 
@@ -398,6 +416,7 @@ def test_restoring_keeps_the_text_that_it_replaces(slack, convenor, member):
     member.enter(member.view, "what", "New")
 
     assert restore(slack, member, "what") == "Old"
+    member.fill(COMPLETE | {"what": "Old"})
     assert member.submit().errors == {}
     slack.wait_until(lambda: "Old" not in kept_text(convenor, member))
 
@@ -527,13 +546,13 @@ def test_refused_form_is_saved_even_if_typing_was_not_reported(slack, convenor, 
     with slack.workspace.change():
         for block in member._top_view().body["blocks"]:
             block.pop("dispatch_action", None)
-    member.fill({"what": "Nurses call patients.", "publish": ["publish"]})
-    assert "title" in submit_for_notes(member)
+    member.fill(COMPLETE | {"what": "Nurses call patients.", "title": " "})
+    assert "title" in member.submit().errors
     member.close_view()
 
     open_short_form(slack, member, channel=CHANNEL)
 
-    assert "Nurses call patients." in str(member.view["blocks"][0])
+    assert restore(slack, member, "what") == "Nurses call patients."
 
 
 def kept_text(convenor, person):
@@ -560,6 +579,8 @@ def test_refusal_of_a_required_input_saves_the_others(slack, convenor, member, u
     open_short_form(slack, person, channel=CHANNEL)
     if "cluster" in required_inputs(person):
         person.fill({"cluster": "none"})
+    for name in ("title", "where", "publish"):
+        person.enter(person.view, name, COMPLETE[name])
     person.enter(person.view, "what", " ")
     person.enter(person.view, "result", "400 visits")
 
@@ -567,16 +588,18 @@ def test_refusal_of_a_required_input_saves_the_others(slack, convenor, member, u
     person.close_view()
     open_short_form(slack, person, channel=CHANNEL)
 
+    if user == "UMEMBER":
+        restore(slack, person, "result")
     assert "400 visits" in str(person.view)
 
 
 @pytest.mark.parametrize("where", ["Bergen", "Bergen, Norway"])
 def test_author_is_told_if_the_country_was_assumed(slack, member, where):
     open_short_form(slack, member, channel=CHANNEL)
-    member.fill({"what": "We call.", "where": where})
+    member.fill(COMPLETE | {"where": where})
     member.submit()
 
-    (reply,) = slack.wait_until(lambda: messages_with(member, CHANNEL, "been saved"))
+    (reply,) = slack.wait_until(lambda: messages_with(member, CHANNEL, "been sent"))
     assert ("“Bergen, Estonia”" in str(reply.blocks)) is (where == "Bergen")
 
 

@@ -13,7 +13,7 @@ from bot.domain.common.errors import (
     NotAllowedError,
     StaleVersionError,
 )
-from bot.domain.common.outbox import MessageKind, MessageState
+from bot.domain.common.outbox import MessageKind, MessageState, SkipReason
 from bot.domain.practices import PracticeStatus
 from bot.services import practices
 from storage.common import outbox
@@ -99,13 +99,42 @@ def pass_weeks(group, weeks):
     return names
 
 
-@pytest.mark.slow
-def test_questions_stop_after_two_unanswered_and_resume(group, idea):
-    assert pass_weeks(group, 6) == ["difficulties", "difficulties"]
+def accepted(group, **choice):
+    values = {"title": "Calls", "what": "We call. It is hard.", "result": "Good"}
+    shared = group.share(**values, **(choice or {"may_print": True}))
+    return group.run(practices.accept, "chair", shared)
 
-    answer(group, idea, difficulties="Money", difficulty_kinds=("funding",))
 
-    assert pass_weeks(group, 4) == ["transfer", "transfer"]
+def test_author_is_asked_once_until_they_share_again(group):
+    practice = accepted(group)
+    accepted(group)
+    assert pass_weeks(group, 3) == ["difficulties"]
+
+    answer(group, practice, difficulties="Money", difficulty_kinds=("funding",))
+    assert pass_weeks(group, 2) == []
+
+    accepted(group)
+    assert pass_weeks(group, 3) == ["difficulties"]
+
+
+def test_question_in_a_digest_counts_as_asked(group):
+    accepted(group)
+    group.moment += WEEK
+    practices.schedule_follow_ups(group.database, group.clock)
+    (message,) = outbox_messages(group)
+    held = {"state": MessageState.CANCELLED, "reason": SkipReason.HELD_BACK}
+    with group.database.begin() as session:
+        update_rows(session, OutboxRow, held, id=message.id)
+
+    assert practices.load_question(group.database, message).name == "difficulties"
+    assert pass_weeks(group, 3) == []
+
+
+def test_practice_for_the_group_brings_no_question(group):
+    accepted(group, is_group_only=True)
+
+    assert pass_weeks(group, 2) == []
+    assert outbox_messages(group, MessageKind.PRACTICE_PERMISSION) == []
 
 
 def test_permission_is_requested_once_for_old_idea(group, idea):
@@ -122,14 +151,28 @@ def test_permission_is_requested_once_for_old_idea(group, idea):
     assert practices.load_permission_request(group.database, request) is None
 
 
-def test_answer_keeps_accepted_revision(group):
-    values = {"title": "Calls", "what": "We call.", "result": "Good", "may_print": True}
-    practice = group.run(practices.accept, "chair", group.share(**values))
-    assert pass_weeks(group, 2)[0] == "difficulties"
+@pytest.mark.parametrize(
+    ("values", "printed"),
+    [
+        ({"resources": "Two people"}, 2),
+        ({"difficulties": "It is hard.", "description": "We call."}, 2),
+        ({"resources": "Two people", "description": "We call."}, 1),
+        ({"evidence": "Excellent"}, 1),
+    ],
+)
+def test_only_an_answer_that_fills_a_gap_stays_accepted(group, values, printed):
+    after = answer(group, accepted(group), **values).practice
+
+    assert (after.accepted_revision, after.revision) == (printed, 2)
+
+
+def test_answer_does_not_accept_a_pending_edit(group):
+    practice = accepted(group)
+    answer(group, practice, evidence="Excellent")
 
     after = answer(group, practice, resources="Two people").practice
 
-    assert (after.accepted_revision, after.revision) == (1, 2)
+    assert after.accepted_revision == 1
 
 
 def test_chair_reminds_author_at_most_weekly(group, idea):

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from itertools import pairwise
 
 from bot.domain.common.pasting.wrapped_links import unwrap_links
@@ -18,7 +18,8 @@ class TextBlock:
     """A paragraph, heading (``level`` from 1), list item (``depth`` from 1) or row.
 
     ``size`` and ``is_bold`` describe its font, where the format has one. A footnote
-    follows the block that cites it. An empty block separates two tables.
+    follows the block that cites it. An empty block separates two tables. A row's text
+    is one line; ``cell_texts`` keeps its cells' paragraphs and lists, if known.
     """
 
     text: str
@@ -28,6 +29,7 @@ class TextBlock:
     size: float = 0
     is_bold: bool = False
     is_note: bool = False
+    cell_texts: tuple[str, ...] = field(default=(), compare=False)
 
     @property
     def cells(self) -> tuple[str, ...]:

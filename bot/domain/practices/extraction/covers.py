@@ -28,7 +28,7 @@ _OPEN_START = re.compile(rf"{_LINK} |[-(]")
 # "Care Guided / by Artificial Intelligence" names no author.
 _PARTICIPLE = re.compile(r"(?:[^e]ed|driven)$")
 _NUMBERED = re.compile(r"(?:\d{1,2}|i)[.)][\d.]* ")
-_OPENING_TOPICS = {"aside", "problem", "what", "plan"}
+_OPENING_TOPICS = {"aside", "author", "background", "problem", "what", "plan"}
 # Known headings that are as often a title's last word: "Night Nursing / Service".
 _TITLE_NOUN = re.compile(r"(?:service|solution|approach|need|information|action)s?")
 _NAME_LINKS = {

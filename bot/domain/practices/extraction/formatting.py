@@ -20,7 +20,7 @@ _ITEM = re.compile(r"(?P<indent> *)- (?P<text>.+)")
 def has_structure(sections: Sequence[TextSection]) -> bool:
     """Whether plain text would lose a heading or a table of the sections."""
     return any(
-        section.is_marked or section.subheadings or any(map(cells_of, section.lines))
+        section.has_heading or section.subheadings or any(map(cells_of, section.lines))
         for section in sections
     )
 
@@ -35,7 +35,7 @@ def as_document(sections: Sequence[TextSection]) -> RichDocument:
 
 def _blocks(section: TextSection) -> Iterator[RichBlock]:
     lines = section.lines
-    if section.is_marked or (section.level and section.topic):
+    if section.has_heading or (section.level and section.topic):
         yield _heading(section.heading)
     elif section.heading:
         lines = section.text.split("\n")

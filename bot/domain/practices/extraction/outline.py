@@ -1,13 +1,18 @@
 """Splits a text into sections at its headings and labels, and removes Markdown."""
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from itertools import groupby, pairwise
 
-from bot.domain.common.files.documents import cells_of, row
+from bot.domain.common.files.documents import cells_of
 from bot.domain.common.text import clean_with_tabs
-from bot.domain.practices.extraction.vocabulary import topic_of, topic_of_subheading
+from bot.domain.practices.extraction import tables
+from bot.domain.practices.extraction.vocabulary import (
+    BRIEF_TOPICS,
+    topic_of,
+    topic_of_subheading,
+)
 
 _HEADING = re.compile(r"(#{1,6}) ++(.*)")
 _EMPHASISED = re.compile(r"(\*{1,3}|_{1,2})([^\s*_][^*_]{0,150})\1(:?)")
@@ -19,20 +24,13 @@ _NUMBERED = re.compile(r"\d{1,2}[.)] ")
 _LABEL = re.compile(r"([^:\t]{1,60})(?::(?!//)|\t)\s*+(.+)")
 _INLINE_LABEL = re.compile(r"(?<=[.!?]) (?=([^\W\d][^.:!?]{1,30}): )")
 _NOTE = re.compile(r"\[\d+\] ")
-# A cell with more text is the answer to a question, not an entry of a table.
-_MAX_CELL_LENGTH = 300
 # A shorter line, as in an address, was ended by its writer and not by the margin.
 _MIN_WRAPPED_LENGTH = 55
 # Plain text has no styles: a longer line may just be a sentence without a full stop.
 _MAX_HEADING_LENGTH = 60
+_MAX_HEADING_WORDS = 5
 # Headings that are only recognised by their look rank below those marked with #.
 _UNMARKED = 7
-_PAIR = 2
-# Sections on these topics end after one line or paragraph.
-_BRIEF_TOPICS = {
-    *("title", "organisation", "place", "region", "period", "start", "end"),
-    *("budget", "eu", "programme", "grant", "link"),
-}
 
 
 @dataclass(slots=True)
@@ -71,6 +69,12 @@ class TextSection:
         """Whether the text marks the heading as one."""
         return 0 < self.level < _UNMARKED
 
+    @property
+    def has_heading(self) -> bool:
+        """Whether it is marked, or is a short line above sentences or a list."""
+        has_text = any(line.endswith(".") or _is_item(line) for line in self.lines)
+        return self.is_marked or (self.level == _UNMARKED and has_text)
+
 
 def as_text(sections: Iterable[TextSection]) -> str:
     """Return sections as plain text."""
@@ -84,6 +88,9 @@ def sections_of(text: str) -> list[TextSection]:
     lines = [*_unwrap(_lines(text))]
     sections = [TextSection()]
     for before, line, after in zip(["", *lines], lines, [*lines[1:], ""], strict=False):
+        if line == tables.BOUNDARY:
+            sections.append(TextSection())
+            continue
         current = sections[-1]
         is_first = len(sections) == 1 and not current.lines
         new = _new_section(line, before, after, is_first=is_first)
@@ -105,13 +112,13 @@ def _is_subheading(heading: TextSection, current: TextSection) -> bool:
     if current.topic in {"", "kind"}:
         return False
     if current.is_marked and heading.level > current.level:
-        return current.topic not in _BRIEF_TOPICS or not current.lines
+        return current.topic not in BRIEF_TOPICS or not current.lines
     return not heading.is_marked and not current.lines
 
 
 def _is_complete(section: TextSection, before: str, line: str) -> bool:
     """Return whether a label's value has ended; a heading's text runs on."""
-    if section.topic in _BRIEF_TOPICS:
+    if section.topic in BRIEF_TOPICS:
         return bool(section.lines) and not (section.level and _is_item(line))
     if section.topic and not section.level:
         if _NOTE.match(line):
@@ -136,21 +143,31 @@ def _new_section(
     label = _LABEL.fullmatch(text.removeprefix("- "))
     topic = topic_of(label[1]) if label else ""
     is_item = _is_item(line)
-    if label and topic and (topic in _BRIEF_TOPICS or not (is_item or marked)):
+    if label and topic and (topic in BRIEF_TOPICS or not (is_item or marked)):
         return TextSection(label[1].strip(), topic, lines=[label[2].replace("\t", " ")])
     text = text.replace("\t", " ")
     lookup = topic_of if is_first or label else topic_of_subheading
     topic = "" if text.startswith("- ") or text.endswith(".") else lookup(text)
     if marked:
         return TextSection(text, topic, len(marked[1]))
-    stands_alone = not before and not is_item and len(text) <= _MAX_HEADING_LENGTH
-    looks_like_heading = text[:1].isupper() and (text[-1].isalnum() or text[-1] == "?")
-    is_heading = (
-        stands_alone and looks_like_heading and not label and not _is_item(after)
-    )
+    is_heading = not (is_item or label) and _looks_like_heading(text, before, after)
     if topic or is_heading or (emphasised and not text.endswith(".")):
         return TextSection(text, topic, _UNMARKED)
     return None
+
+
+def _looks_like_heading(text: str, before: str, after: str) -> bool:
+    """Whether a line of plain text is short and stands apart from its neighbours."""
+    if not text[:1].isupper() or len(text) > _MAX_HEADING_LENGTH:
+        return False
+    if not (text[-1].isalnum() or text[-1] == "?"):
+        return False
+    if not before and not _is_item(after):
+        return True
+    # Text that is copied from Word has no blank lines.
+    follows_text = not before or before.endswith(".") or _is_item(before)
+    precedes_text = _is_item(after) or (after[:1].isupper() and after.endswith("."))
+    return follows_text and precedes_text and len(text.split()) <= _MAX_HEADING_WORDS
 
 
 def _is_item(line: str) -> bool:
@@ -162,7 +179,8 @@ def _lines(text: str) -> Iterator[str]:
     raw_lines = clean_with_tabs(text).split("\n")
     for is_table, group in groupby(raw_lines, lambda line: bool(cells_of(line))):
         if is_table:
-            yield from _table([line for line in group if not _RULE.fullmatch(line)])
+            rows = [_cells(line) for line in group if not _RULE.fullmatch(line)]
+            yield from tables.lines_of(rows)
             continue
         for raw in group:
             line = raw.strip()
@@ -173,41 +191,8 @@ def _lines(text: str) -> Iterator[str]:
     yield ""
 
 
-def _table(lines: Sequence[str]) -> Iterator[str]:
-    """Yield a form's answers as labelled lines, and any other table unchanged."""
-    rows = [[_strip_markdown(cell) for cell in cells_of(line)] for line in lines]
-    if _is_header_and_values(rows):
-        yield from map(_labelled, *rows)
-    elif _is_form(rows):
-        for cells in rows:
-            if _has_labels(cells) or len(cells) == _PAIR:
-                yield from map(_labelled, cells[::2], cells[1::2])
-            else:
-                yield row(cells).text
-    else:
-        yield from (row(cells).text for cells in rows)
-
-
-def _is_header_and_values(rows: Sequence[Sequence[str]]) -> bool:
-    if len(rows) != _PAIR or len(rows[0]) != len(rows[1]):
-        return False
-    header, values = ([topic_of(c) in _BRIEF_TOPICS for c in cells] for cells in rows)
-    return len(header) > 1 and all(header) and not all(values)
-
-
-def _is_form(rows: Sequence[Sequence[str]]) -> bool:
-    has_answer = any(
-        len(cells) == _PAIR and len(cells[1]) > _MAX_CELL_LENGTH for cells in rows
-    )
-    return has_answer or sum(map(_has_labels, rows)) > len(rows) / 2
-
-
-def _has_labels(cells: Sequence[str]) -> bool:
-    return len(cells) % _PAIR == 0 and all(map(topic_of, cells[::2]))
-
-
-def _labelled(label: str, value: str) -> str:
-    return f"{label.rstrip(': ')}: {value}" if label and value else label + value
+def _cells(line: str) -> list[str]:
+    return [_strip_markdown(cell) for cell in cells_of(line)]
 
 
 def _split_at_labels(line: str) -> Iterator[str]:

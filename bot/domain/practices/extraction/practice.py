@@ -2,7 +2,7 @@
 
 The title and place may come from running text. Every other field is filled only from
 text under its label, which then leaves the description. When in doubt a field stays
-empty, and the text stays in the description.
+empty, and the text stays in the description. Only the author's name is left out.
 """
 
 from collections.abc import Sequence
@@ -11,6 +11,7 @@ from dataclasses import replace
 from bot.domain.common.sentences import split
 from bot.domain.practices.content import FORMATTABLE, PracticeContent
 from bot.domain.practices.extraction import facts, places, sentences
+from bot.domain.practices.extraction.credits import split_credits
 from bot.domain.practices.extraction.formatting import as_document, has_structure
 from bot.domain.practices.extraction.outline import TextSection, as_text, sections_of
 from bot.domain.practices.extraction.titles import split_title
@@ -18,8 +19,9 @@ from bot.domain.practices.extraction.vocabulary import has_extra_words
 from bot.domain.practices.texts import readable_text, with_document
 from bot.domain.practices.validation import LIMITS
 
-_TEXT_FIELDS = ("problem", "evidence", "difficulties", "transfer", "resources")
-_BACKGROUND = {"problem", "aside"}
+_TEXT_FIELDS = ("evidence", "difficulties", "transfer", "resources")
+_PROBLEM = {"background", "problem"}
+_BACKGROUND = {*_PROBLEM, "aside"}
 # Only this many characters are searched for a result; a practice is much shorter.
 _SEARCH_LIMIT = 60_000
 
@@ -30,6 +32,8 @@ def extract_practice(text: str) -> PracticeContent:
     The description is not cut, so it may be longer than its limit.
     """
     title, sections = split_title(sections_of(text))
+    links = facts.links([s for s in sections if s.topic not in _BACKGROUND])
+    _, sections = split_credits(sections, has_title=bool(title))
     country, place = places.find(title, sections)
     start, end = facts.period(sections)
     content = PracticeContent(
@@ -40,16 +44,49 @@ def extract_practice(text: str) -> PracticeContent:
         start=start,
         end=end,
         funding=facts.funding(sections, country=country),
-        links=facts.links([s for s in sections if s.topic not in _BACKGROUND]),
+        links=links,
     )
     rest = [section for section in sections if not facts.is_held_by(content, section)]
-    for name in _TEXT_FIELDS:
-        content, rest = _move_section(content, name, rest)
+    content, rest = _move_parts(content, rest)
     if not content.evidence:
         content = replace(content, evidence=_result(sections))
-    if not rest:
+    if not as_text(rest):
         rest = [section for section in sections if section.body not in content.links]
     return _with_text(content, "description", _without_announcements(rest))
+
+
+def omitted_credits(text: str) -> list[str]:
+    """Return the lines that ``extract_practice`` leaves out, as they name people."""
+    title, sections = split_title(sections_of(text))
+    credit_lines, _ = split_credits(sections, has_title=bool(title))
+    return credit_lines
+
+
+def undivided(text: str) -> PracticeContent:
+    """Return a text's title, and all the rest but its author as the description."""
+    title, sections = split_title(sections_of(text))
+    _, sections = split_credits(sections, has_title=bool(title))
+    return _with_text(PracticeContent(title=title), "description", sections)
+
+
+def divided(content: PracticeContent) -> PracticeContent:
+    """Divide a document that was pasted into the form among the empty fields."""
+    sections = sections_of(readable_text(content, "description"))
+    title, below_title = split_title(sections)
+    has_title = title == content.title
+    credit_lines, sections = split_credits(
+        below_title if has_title else sections, has_title=has_title
+    )
+    moved, rest = _move_parts(content, sections)
+    if not as_text(rest) or (moved == content and not credit_lines):
+        return content
+    return _with_text(moved, "description", _without_announcements(rest))
+
+
+def states_problem(text: str) -> bool:
+    """Whether a text's headings set out a problem, as a case study's do."""
+    topics = {section.topic for section in sections_of(text) if section.body}
+    return "problem" in topics or {"background", "what"} <= topics
 
 
 def mentions_result(text: str) -> bool:
@@ -60,6 +97,37 @@ def mentions_result(text: str) -> bool:
     main = (s.body for s in sections_of(text) if s.topic not in {"plan", *_BACKGROUND})
     prose = sentences.about_the_practice("\n".join(main)[:_SEARCH_LIMIT])
     return bool(sentences.results(prose, LIMITS["evidence"]))
+
+
+def _move_parts(
+    content: PracticeContent, sections: list[TextSection]
+) -> tuple[PracticeContent, list[TextSection]]:
+    for name in _TEXT_FIELDS:
+        if not getattr(content, name):
+            content, sections = _move_section(content, name, sections)
+    parts = [] if content.problem else _problem_sections(sections)
+    rest = [section for section in sections if section not in parts]
+    moved = _with_text(content, "problem", [part.without_heading() for part in parts])
+    fits = len(readable_text(moved, "problem")) <= LIMITS["problem"]
+    if parts and fits and any(section.body for section in rest):
+        return moved, rest
+    return content, sections
+
+
+def _problem_sections(sections: Sequence[TextSection]) -> list[TextSection]:
+    """Return the first run of sections on the background and the problem."""
+    parts = []
+    approach = [at for at, section in enumerate(sections) if section.topic == "what"]
+    for at, section in enumerate(sections):
+        is_problem = section.topic in _PROBLEM and not has_extra_words(section.heading)
+        # "Challenges" after the approach are as often the difficulties that it met.
+        is_late = approach and at > approach[-1]
+        is_ambiguous = is_late and "challenges" in section.heading.lower()
+        if is_problem and not is_ambiguous:
+            parts.append(section)
+        elif parts and section.text:
+            break
+    return parts
 
 
 def _move_section(
@@ -75,6 +143,8 @@ def _move_section(
             continue
         if len(section.body) > LIMITS[name] or _is_outlook(section):
             continue
+        if name == "resources" and "://" in section.body:
+            continue  # further reading
         if name not in FORMATTABLE and has_structure([section.without_heading()]):
             continue
         moved = _with_text(content, name, [section.without_heading()])
@@ -88,7 +158,8 @@ def _with_text(
 ) -> PracticeContent:
     if has_structure(sections):
         return with_document(content, name, as_document(sections))
-    return replace(content, **{name: as_text(sections)})  # type: ignore[arg-type]
+    formatted = tuple(other for other in content.formatted if other != name)
+    return replace(content, formatted=formatted, **{name: as_text(sections)})  # type: ignore[arg-type]
 
 
 def _is_outlook(section: TextSection) -> bool:

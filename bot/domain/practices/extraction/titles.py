@@ -11,6 +11,7 @@ from bot.domain.common.text import normalise_line
 from bot.domain.practices.extraction.covers import is_byline, is_name
 from bot.domain.practices.extraction.facts import read_date
 from bot.domain.practices.extraction.outline import TextSection
+from bot.domain.practices.extraction.tables import ROW_LEVEL
 from bot.domain.practices.extraction.vocabulary import topic_of
 from bot.domain.practices.validation import LIMITS
 
@@ -63,6 +64,14 @@ def split_title(sections: Sequence[TextSection]) -> tuple[str, list[TextSection]
     return _title(match["before"] or match["after"]) if match else "", [*sections]
 
 
+def with_labelled_title(text: str) -> str:
+    """Rewrite a command's "Title | text" so that its title will be recognised."""
+    title, _, rest = text.partition("|")
+    if "\n" in title or not rest.strip() or not _title(title, is_marked=True):
+        return text
+    return f"Title: {title.strip()}\n\n{rest.strip()}"
+
+
 def _candidates(
     sections: Sequence[TextSection],
 ) -> Iterator[tuple[int, str, TextSection]]:
@@ -70,8 +79,7 @@ def _candidates(
     has_headline = any(s.level == 1 and not s.topic for s in sections)
     for index, section in enumerate(sections):
         # On a cover with a headline, "Name: Ada Example" is the author.
-        is_author = fold(section.heading) in _NAME_LABELS and is_name(section.body)
-        if section.topic == "title" and not (has_headline and is_author):
+        if section.topic == "title" and not (has_headline and names_person(section)):
             yield index, section.body, TextSection()
     top = []
     byline = 0  # a heading directly above the author is a title, of any rank
@@ -96,6 +104,11 @@ def _candidates(
         yield entry
 
 
+def names_person(section: TextSection) -> bool:
+    """Whether a section reads like "Name: Ada Example"."""
+    return fold(section.heading) in _NAME_LABELS and is_name(section.body)
+
+
 def _is_one_of_several(section: TextSection, sections: Sequence[TextSection]) -> bool:
     """Whether a subheading has others of its rank, so it heads only its own part."""
     if not section.is_marked or section.level == 1 or section.topic:
@@ -106,7 +119,7 @@ def _is_one_of_several(section: TextSection, sections: Sequence[TextSection]) ->
 
 def _first_line(section: TextSection) -> tuple[str, TextSection]:
     """Return the line that may be a title, and the section without it."""
-    if section.level and not section.topic:
+    if section.level not in {0, ROW_LEVEL} and not section.topic:
         return section.heading, section.without_heading()
     if section.topic == "kind" or not section.heading:
         line, _, others = section.body.partition("\n")

@@ -8,24 +8,29 @@ from bot.domain.common.folding import fold
 
 # Besides the fields of a practice: "what" is the description, "plan" is what has not
 # happened yet, "aside" is not about the practice itself, "kind" names the document,
-# and "other" only ends the section before it.
+# and "other" only ends the section before it. "background" leads up to the problem.
+# "author", "contact" and "regards" are followed by people's names.
 _TOPICS = """
 title title, name, titel, projekttitel, projektname, titre, nom, intitulé, título,
   nombre, titolo, nome, naam, projectnaam, tytuł, nazwa, název, nimi, pavadinimas,
   nosaukums, titlu, cím, naslov, τίτλος, subject, betreff, objet, asunto, oggetto,
   onderwerp
 problem problem, problems, problem addressed, problem statement, challenge, challenges,
-  need, needs, issue, why, which problem does it solve, what was problem,
+  need, needs, issue, why, which problem does it solve, what was problem, rationale,
+  problem description, description of problem, motivation, situation,
   herausforderung, herausforderungen, ausgangslage, ausgangssituation, problemstellung,
   problème, problèmes, problématique, défi, défis, enjeu, enjeux, constat, besoin,
   problema, problemas, reto, retos, desafío, desafíos, necesidad, sfida, sfide, bisogno,
   probleem, uitdaging, aanleiding, wyzwanie, problém, výzva, udfordring, udfordringen,
   utmaning, utmaningen, utfordring, problemet, haaste, ongelma, väljakutse, iššūkis,
   provocare, kihívás, izziv, izazov, πρόβλημα, πρόκληση
+background background, context, background information, hintergrund, contexte,
+  contexto, antecedentes, contesto, achtergrond, baggrund, bakgrund, tausta
 evidence result, results, outcome, outcomes, impact, impacts, evidence, achievements,
   evidence of success, results achieved, findings, results so far, results to date,
   what we achieved, what was achieved, what we found, how do you know that it works,
-  ergebnis, ergebnisse, projektergebnisse, resultate, wirkung, erfolge, résultat,
+  benefits, ergebnis,
+  ergebnisse, projektergebnisse, resultate, wirkung, erfolge, résultat,
   résultats, résultats obtenus, bilan, resultado, resultados, resultados obtenidos,
   resultados alcanzados, resultados alcançados, logros, impacto, risultato, risultati,
   risultati raggiunti, risultati ottenuti, impatto, resultaat, resultaten, uitkomsten,
@@ -40,12 +45,14 @@ difficulties difficulties, difficulties encountered, challenges encountered,
 transfer transfer, transferability, potential for learning, potential for transfer,
   replicability, replication, lessons, lessons learned, lessons learnt, learnings,
   what we learned, what we learnt, what can others take over, übertragbarkeit,
+  lesson learned, lesson learnt, tips, top tips,
   erkenntnisse, transférabilité, reproductibilité, enseignements, transferibilidad,
   replicabilidad, lecciones aprendidas, lições aprendidas, trasferibilità,
   replicabilità, lezioni apprese, overdraagbaarheid, geleerde lessen, lærdomme, lärdomar
 resources resources needed, resources required, resources used, ressourcen, aufwand,
   moyens, ressources nécessaires, recursos necesarios, recursos necessários,
-  risorse necessarie, middelen, zasoby, resurser, resurssit
+  risorse necessarie, middelen, zasoby, resurser, resurssit, resources, cost, costs,
+  what it cost, what it costs, kosten, coût, coûts, coste, costes, costo, costi
 organisation organisation, organization, organisation in charge, institution, lead,
   lead partner, lead organisation, lead organization, coordinator, coordinated by,
   run by, led by, beneficiary, responsible organisation, träger, konsortialführung,
@@ -71,10 +78,10 @@ start start, start date, starting date, started, launch, launch date, since, beg
 end end, end date, ended, ende, projektende, enddatum, fin, date de fin, fecha de fin,
   fecha de finalización, fine, data di fine, data de conclusão, einde, einddatum,
   data zakończenia, slutdato, slutdatum
-budget budget, total budget, overall budget, cost, costs, total cost, total costs,
-  total investment, funding, gesamtbudget, kosten, gesamtkosten, projektvolumen,
-  fördersumme, fördervolumen, förderung, budget total, coût, coût total, montant,
-  financement, presupuesto, presupuesto total, coste, financiación, importe, costo,
+budget budget, total budget, overall budget, total cost, total costs,
+  total investment, funding, gesamtbudget, gesamtkosten, projektvolumen,
+  fördersumme, fördervolumen, förderung, budget total, coût total, montant,
+  financement, presupuesto, presupuesto total, financiación, importe,
   costo totale, budget totale, finanziamento, importo, orçamento, financiamento,
   begroting, financiering, budżet, wartość, rozpočet, budjetti, eelarve, biudžetas,
   buget, προϋπολογισμός
@@ -103,21 +110,25 @@ what what, solution, solutions, description, detailed description, summary, abst
   in breve, in short
 other method, methods, methodology, conclusion, conclusions, partners, stakeholders,
   target group, fazit, partner, projektpartner, zielgruppe, partenaires, metodología,
-  socios, contact, contacts, kontakt, ansprechpartner, contacto, contatti, thank you,
-  thanks, questions, regards, best regards, kind regards, best wishes, viele grüße,
-  mit freundlichen grüßen, vielen dank, cordialement, merci, saludos, un saludo,
-  gracias, cordiali saluti, grazie, met vriendelijke groet
+  socios, thank you, thanks, questions, vielen dank, merci, gracias, grazie
+author author, authors, author s, author name, written by, prepared by, submitted by,
+  contributed by, compiled by, autor, autorin, autoren, verfasser, auteur, auteure,
+  auteurs, autora, autores, autore, autori, forfatter, författare, tekijä, szerző
+contact contact, contacts, contact person, contact name, contact details, email, e mail,
+  contact information, point of contact, contact us, phone, telephone, tel, from, to,
+  cc, kontakt, ansprechpartner, ansprechpartnerin, von, an, contacto, contatti
+regards regards, best regards, kind regards, best wishes, viele grüße,
+  mit freundlichen grüßen, cordialement, saludos, un saludo, cordiali saluti,
+  met vriendelijke groet
 plan aim, aims, goal, goals, objective, objectives, purpose, expected results,
   expected outcomes, expected impact, next steps, outlook, what next, ziel, ziele,
   projektziel, zielsetzung, erwartete ergebnisse, ausblick, objectif, objectifs,
   résultats attendus, stratégie, prochaines étapes, perspectives, objetivo, objetivos,
   resultados esperados, obiettivo, obiettivi, risultati attesi, doel, doelen,
   doelstelling, verwachte resultaten, cel, cele, cíl, formål, syfte, mål, tavoite
-aside background, context, references, sources, author, authors, info, information,
-  date, from, to, cc, sent, contents, table of contents, keywords, hintergrund,
-  literatur, datum, von, an, gesendet, inhalt, inhaltsverzeichnis, contexte, sommaire,
-  contexto, antecedentes, fecha, índice, contesto, achtergrond, baggrund,
-  bakgrund, tausta, history, geschichte, historique, historia, storia, geschiedenis
+aside references, sources, info, information, date, sent, contents, table of contents,
+  keywords, literatur, datum, gesendet, inhalt, inhaltsverzeichnis, sommaire, fecha,
+  índice, history, geschichte, historique, historia, storia, geschiedenis
 kind practice, good practice, best practice, case study, success story, factsheet,
   fact sheet, press release, news, report, final report, template, draft, confidential,
   project, project details, project profile, steckbrief, projektsteckbrief, projekt,
@@ -126,6 +137,11 @@ kind practice, good practice, best practice, case study, success story, factshee
   nota de prensa, progetto, scheda, buona pratica, comunicato stampa, projeto,
   boa prática, praktijkvoorbeeld, persbericht, dobra praktyka
 """
+# Sections on these topics end after one line or paragraph.
+BRIEF_TOPICS = {
+    *("title", "organisation", "place", "region", "period", "start", "end"),
+    *("budget", "eu", "programme", "grant", "link"),
+}
 _FILLERS = re.compile(
     r"\b(?:the|our|a|key|main|of|de[lrn]?|das|die|des|du|unsere?|l[aeo]s?|l|d|el|il|i"
     r"|het|d[io]|della|notre|nos|nuestr[ao]s?|principa[lu]\w*"

@@ -1,0 +1,120 @@
+"""Takes the author's name and contact details out of a text.
+
+A name is only published with its owner's consent, which the form asks for separately.
+Names within sentences stay.
+"""
+
+import re
+from collections.abc import Sequence
+from dataclasses import replace
+from itertools import pairwise, takewhile
+
+from bot.domain.common.personal_data.contact_details import contact_details
+from bot.domain.practices.extraction.covers import is_byline, is_name
+from bot.domain.practices.extraction.outline import TextSection, as_text
+from bot.domain.practices.extraction.places import countries_in
+from bot.domain.practices.extraction.titles import names_person
+
+_TOPICS = {"author", "contact", "regards"}
+# What follows a name: a role, an organisation, an address or another name.
+_AFTER_NAME = re.compile(r"[,;(<|]| [-\u2013\u2014] ")
+_BETWEEN_NAMES = re.compile(r",? (?:and|&) |, ")
+# "Written by Ada Example", up to the name.
+_BEFORE_NAME = re.compile(r"\w+(?: [a-zà-ÿ]+)?:? ")
+_TWO_WORDS = re.compile(r"(?!The |Our |An? )\S+ \S+")
+_MAX_LINE_LENGTH = 200
+# A longer line under "Contact" or a signature is the start of the text again.
+_MAX_DETAIL_WORDS = 8
+
+
+def split_credits(
+    sections: Sequence[TextSection], *, has_title: bool
+) -> tuple[list[str], list[TextSection]]:
+    """Return the lines that name authors or contacts, and the sections without them."""
+    credit_lines: list[str] = []
+    kept: list[TextSection] = []
+    sections = [section for section in sections if section.text]
+    authors = _unlabelled_authors(sections) if has_title else None
+    for above, section in pairwise([TextSection(), *sections]):
+        if above.topic in _TOPICS and names_person(section):
+            credit_lines.append(section.text)
+            continue
+        labelled, rest = _split_labelled(section)
+        lines = (rest.heading, *rest.lines)
+        bylines = [line for line in lines if line == authors or _is_byline(line)]
+        credit_lines += [*labelled, *bylines]
+        if rest.heading in bylines:
+            rest = rest.without_heading()
+        others = [line for line in rest.lines if line not in bylines]
+        kept.append(replace(rest, lines=others))
+    return credit_lines, kept
+
+
+def _split_labelled(section: TextSection) -> tuple[list[str], TextSection]:
+    """Split a section such as "Author" after the lines that describe the person."""
+    if section.topic not in _TOPICS:
+        return [], section
+    details = [*takewhile(_is_detail, section.lines)]
+    if not section.level:  # a label has only its own line
+        details = details[:1]
+    is_personal = any(map(_is_personal, details))
+    is_named = any(details) and section.topic != "contact"
+    if section.body and not (is_personal or is_named):
+        return [], section
+    rest = replace(section.without_heading(), lines=section.lines[len(details) :])
+    return [" ".join(replace(section, lines=details).text.split())], rest
+
+
+def _is_detail(line: str) -> bool:
+    """Whether a line could be part of a signature."""
+    if len(line) > _MAX_LINE_LENGTH:
+        return False
+    is_short = len(line.split()) <= _MAX_DETAIL_WORDS
+    if line.endswith("."):
+        return bool(contact_details(line)) or (is_short and _is_personal(line))
+    return is_short or _is_personal(line)
+
+
+def _is_personal(line: str) -> bool:
+    return _starts_with_name(line.removeprefix("- ")) or bool(contact_details(line))
+
+
+def _starts_with_name(text: str) -> bool:
+    return is_name(_AFTER_NAME.split(text)[0])
+
+
+def _is_byline(line: str) -> bool:
+    if len(line) > _MAX_LINE_LENGTH or line.endswith(".") or not is_byline(line):
+        return False
+    lead = _BEFORE_NAME.match(line)
+    if lead is None:
+        return _starts_with_name(line)
+    # "Authority:" passes for a byline, but the table of labels doesn't have it.
+    is_label = line.partition(" ")[0].endswith(":") and not line.startswith("By:")
+    return not is_label and _starts_with_name(line[lead.end() :])
+
+
+def _has_only_names(line: str, text: str) -> bool:
+    """Whether a line lists first names and surnames, unlike a place or a subtitle."""
+    if len(line) > _MAX_LINE_LENGTH or ":" in line or line.endswith((".", "?")):
+        return False
+    for name in _BETWEEN_NAMES.split(line):
+        if not (_TWO_WORDS.fullmatch(name) and name.istitle() and is_name(name)):
+            return False
+    ordinary_words = {*re.findall(r"\w+", text)} & {*re.findall(r"\w+", line.lower())}
+    return ordinary_words <= {"and"} and not countries_in(line)
+
+
+def _unlabelled_authors(sections: Sequence[TextSection]) -> str | None:
+    """Return the line below the title, if it is nothing but people's names."""
+    if not sections:
+        return None
+    first, *others = sections
+    # A heading in title case can look like a name.
+    is_one_of_several = first.has_heading and any(
+        s.level == first.level for s in others
+    )
+    if first.topic or first.is_marked or is_one_of_several:
+        return None
+    line = first.text.partition("\n")[0]
+    return line if _has_only_names(line, as_text(sections)) else None

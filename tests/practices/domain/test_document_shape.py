@@ -1,0 +1,138 @@
+"""A member's document keeps its parts, headings and lists, but not its author."""
+
+import pytest
+
+from bot.domain.practices import PracticeContent
+from bot.domain.practices.extraction import extract_practice
+from bot.domain.practices.extraction.practice import divided, omitted_credits
+from bot.domain.practices.extraction.titles import with_labelled_title
+
+BODY = "A nurse is on call by video for fourteen care homes."
+BACKGROUND = "Homes called an ambulance for every doubt. " * 20 + "It had to stop."
+
+
+@pytest.mark.parametrize("layout", ["## {}\n\n{}\n\n", "{}\n{}\n", "| {} | {} |\n"])
+def test_each_heading_goes_to_its_part_and_an_unknown_one_stays(layout):
+    parts = {
+        "Background": BACKGROUND,
+        "What we did": BODY,
+        "Costs": "Two nurses, and EUR 40,000 a year.",
+        "The night shift": "It starts at ten, and it ends at six in the morning.",
+        "Benefits and outcomes": "Calls fell by 28%.",
+    }
+
+    content = extract_practice("".join(layout.format(*part) for part in parts.items()))
+
+    assert content == PracticeContent(
+        problem=BACKGROUND,
+        description=f"{BODY}\n\n**The night shift**\n\n{parts['The night shift']}",
+        resources=parts["Costs"],
+        evidence="Calls fell by 28%.",
+        formatted=("description",),
+    )
+
+
+def test_background_and_challenge_stay_together():
+    text = f"## Context\n\nOne.\n\n## The challenge\n\nTwo.\n\n## Solution\n\n{BODY}"
+
+    assert extract_practice(text).problem == "One.\n\nTwo."
+
+
+def test_challenges_after_the_approach_are_not_the_problem():
+    content = extract_practice(f"## Approach\n\n{BODY}\n\n## Challenges\n\nNo wifi.")
+
+    assert content.problem == ""
+    assert content.description.endswith("**Challenges**\n\nNo wifi.")
+
+
+def test_story_under_one_heading_is_not_doubled():
+    assert extract_practice(f"## Background\n\n{BODY}").problem == ""
+
+
+def test_text_below_a_table_is_not_part_of_its_last_row():
+    content = extract_practice(f"| Problem | Far. |\n| Impact | Near. |\n\n{BODY}")
+
+    assert (content.evidence, content.description) == ("Near.", BODY)
+
+
+@pytest.mark.parametrize(
+    "credit",
+    [
+        "Author: Ada Example",
+        "**Author:** Ada",
+        "Authors: Dr. Ada Example, Bo Sample (Example Cluster)",
+        "Written by Ada Example, 3 May 2026",
+        "By Ada Example",
+        "Auteur : Ada Example",
+        "| Author | Ada Example |\n| Region | Tartu |",
+        "## Author\n\nAda Example",
+        "Contact: Ada Example, ada@example.org",
+        "## Contact information\n\nName: Ada Example\n\nEmail: ada@example.org",
+        "From: Ada Example <ada@example.org>",
+        "Best regards,\nAda",
+    ],
+)
+@pytest.mark.parametrize("layout", ["{credit}\n\n{body}", "{body}\n\n{credit}"])
+def test_author_is_left_out_and_reported(credit, layout):
+    text = "# Night nurses\n\n" + layout.format(credit=credit, body=BODY)
+
+    content = extract_practice(text)
+
+    assert (content.title, content.description) == ("Night nurses", BODY)
+    assert "Ada" in " ".join(omitted_credits(text))
+
+
+def test_names_directly_below_the_title_are_its_authors():
+    text = f"# Night nurses\n\nAda Example, Bo Sample\n\n{BODY}"
+
+    assert extract_practice(text).description == BODY
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "Care Homes",
+        "Name: Bright Nights",
+        "South Denmark",
+        "Authority: County Council",
+        "By March 2026, all homes had joined.",
+        "Contact: every home is called once a week.",
+        "Dr Ada Example trained the nurses.",
+        "Written by nurses for nurses",
+        "From: 2019",
+    ],
+)
+def test_other_lines_are_kept(line):
+    text = f"# Night nurses\n\n{line}\n\n{BODY}"
+
+    assert line in extract_practice(text).description
+    assert not omitted_credits(text)
+
+
+@pytest.mark.parametrize("mark", ["## ", ""])
+def test_first_heading_is_not_taken_for_a_name(mark):
+    text = f"# Nurses\n\n{mark}Getting Started\n{BODY}\n\n{mark}Going On\n{BODY}"
+
+    assert not omitted_credits(text)
+
+
+def test_text_pasted_into_the_form_is_divided_around_what_was_typed():
+    text = f"Night nurses\nAuthor: Ada Example\nBackground\nFar.\nWhat we did\n{BODY}"
+    typed = PracticeContent(title="Night nurses", description=text, evidence="Good.")
+
+    assert divided(typed) == PracticeContent(
+        title="Night nurses", problem="Far.", description=BODY, evidence="Good."
+    )
+
+
+@pytest.mark.parametrize("text", ["We call *daily*.\n\n* Ada", "Author: Ada Example"])
+def test_typed_text_with_nothing_to_divide_is_untouched(text):
+    typed = PracticeContent(title="Calls", description=text)
+
+    assert divided(typed) == typed
+
+
+def test_bar_separates_a_title_from_its_text():
+    content = extract_practice(with_labelled_title(f"shared CRM | {BODY}"))
+
+    assert (content.title, content.description) == ("shared CRM", BODY)
