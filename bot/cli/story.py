@@ -30,12 +30,13 @@ _MAX_WIDTH = 200
 _DRAFT_SECONDS = 120
 
 _TITLE = "Remote heart checks in villages without a doctor"
-_IDEA: Mapping[str, Any] = {
+_ANSWERS: Mapping[str, Any] = {
     "title": _TITLE,
     "what": "A nurse visits three villages, records an ECG and talks to the "
     "cardiologist by video while the patient is there.",
     "where": "Estonia",
     "result": "412 checks in 2025; 37 people were referred to hospital in time.",
+    "publish": "publish",
 }
 _TASK = "send the figures for the remote checks"
 # Falls on the group's meeting day, and therefore on a working day.
@@ -167,19 +168,13 @@ def play(stage: DemoStage) -> None:
 def _share(stage: DemoStage, author: SimulatedUser) -> None:
     stage.type_command(author, "/practice")
     stage.wait_for_modal(author, "'block_id': 'what'")
-    stage.narrate(
-        author,
-        "enters a description, a place and a result, but leaves the box unticked.",
-    )
-    author.fill(_IDEA)
-    expect(not author.submit().errors, "the idea")
-    answer = stage.ephemeral(author, "has been saved as an idea")
+    stage.narrate(author, "fills in the form and chooses [For the white paper].")
+    author.fill(_ANSWERS)
+    expect(not author.submit().errors, "the practice")
+    answer = stage.ephemeral(author, "has been sent")
     stage.narrate(author, "sees privately:", answer.text)
-    announcement = stage.message(author, _TITLE, "has been shared as an idea")
+    announcement = stage.message(author, _TITLE, "has been submitted")
     stage.narrate(author, "and everyone else in the channel see:", announcement.text)
-    author.press(answer, "Allow publication")
-    confirmation = stage.ephemeral(author, "has been sent")
-    stage.narrate(author, "presses [Allow publication] and sees:", confirmation.text)
 
 
 def _accept(stage: DemoStage, author: SimulatedUser, chair: SimulatedUser) -> None:

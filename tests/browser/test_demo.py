@@ -49,6 +49,15 @@ def find_message(tab, text):
     return tab.get_by_role("log").get_by_role("article").filter(has_text=text)
 
 
+def share(form, title):
+    form.get_by_label("Title", exact=True).fill(title)
+    form.get_by_label("The approach").fill("A nurse records an ECG.")
+    form.get_by_label("Place").fill("Tartu, Estonia")
+    form.get_by_label("Results").fill("412 checks in 2025.")
+    form.get_by_label("For the white paper").check()
+    form.get_by_role("button", name="Share").click()
+
+
 def fill_first_step(form):
     form.get_by_label("Title", exact=True).fill(TITLE)
     form.get_by_label("Summary").fill("A nurse, a tablet and a doctor on call.")
@@ -121,11 +130,8 @@ def test_draft_is_saved_and_resumed_on_phone(sign_in):
     form.get_by_label("Which cluster do you represent?").select_option(
         label="Life-sciences cluster, Lithuania"
     )
-    form.get_by_label("The approach").fill("Our first idea")
-    form.get_by_role("button", name="Share").click()
-    expect(
-        find_message(member, "Our first idea” has been saved as an idea")
-    ).to_be_visible()
+    share(form, "Our first idea")
+    expect(find_message(member, "Our first idea” has been sent")).to_be_visible()
     send(member, "/practice")
     form.get_by_role("button", name="More questions").click()
     form.get_by_label("Title", exact=True).fill("Half a thought")
@@ -145,9 +151,8 @@ def test_rich_text_is_restored_and_imported_from_file(sign_in, tmp_path):
     member = sign_in("Cluster manager Denmark")
     send(member, "/practice")
     form = member.get_by_role("dialog")
-    form.get_by_label("The approach").fill("Come in with this")
-    form.get_by_role("button", name="Share").click()
-    expect(find_message(member, "has been saved as an idea")).to_be_visible()
+    share(form, "Come in with this")
+    expect(find_message(member, "has been sent")).to_be_visible()
     send(member, "/practice")
     form.get_by_role("button", name="More questions").click()
     form.get_by_label("Title", exact=True).fill("Formatted in the demo")

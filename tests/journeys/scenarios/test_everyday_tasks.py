@@ -39,6 +39,11 @@ class CountingUser:
         self.presses += 1
         return self._do(lambda: self.person.press(message, button, **which), answer)
 
+    def choose(self, field, option):
+        """Click a radio button in the open form."""
+        self.presses += 1
+        self.person.fill({field: option})
+
     def send(self, answer="", **values):
         """Fill in the open form and submit it."""
         self.fields += len(values)
@@ -71,11 +76,14 @@ def open_tasks(user):
     return user.press(user.type("/sig", "*Members:*"), "My tasks", SCREEN)
 
 
-def share_an_idea(user):
+def share_a_practice(user):
     user.press(open_tasks(user), "Share a practice")
+    user.choose("Permission to publish", "For the white paper")
     user.send(
-        "has been shared as an idea",
-        **{"The approach": "Nurses call patients at home"},
+        "has been submitted",
+        Title="Calls after discharge",
+        The_approach="Nurses call patients at home",
+        Results="Fewer come back",
     )
 
 
@@ -127,7 +135,7 @@ def draft_the_paper(user):
 
 
 TASKS = {
-    share_an_idea: "UFRANCE",
+    share_a_practice: "UFRANCE",
     answer_a_poll: "UFRANCE",
     accept_invitation: "UFRANCE",
     find_a_practice: "UDENMARK",

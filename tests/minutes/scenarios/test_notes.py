@@ -507,15 +507,19 @@ def test_deferred_question_is_included_in_next_digest(empty_group, slack):
     piet.command("/practice", "", channel=CHANNEL)
     slack.wait_until(lambda: piet.view is not None)
     piet.fill({"title": "Vouchers", "what": "Start-ups test their product."})
+    piet.fill({"result": "Ten did.", "publish": "publish"})
     assert piet.submit().errors == {}
+    empty_group.chair.command("/practice", "accept P-1", channel=CHANNEL)
+    slack.wait_until(lambda: "has been accepted" in str(piet.direct_messages()))
 
     for hours in range(48, 24 * 15, 12):
         empty_group.advance_to(monday + timedelta(hours=hours))
 
-    unsolicited = [m for m in piet.direct_messages() if not m.ephemeral]
+    direct = [m for m in piet.direct_messages() if not m.ephemeral]
+    unsolicited = [m for m in direct if "has been accepted" not in m.text]
     assert all("This week in" in m.text for m in unsolicited)
     assert len(unsolicited) == 3
-    assert any("is still an idea" in text_of(m) for m in unsolicited)
+    assert sum("One optional question" in text_of(m) for m in unsolicited) == 1
 
 
 @pytest.mark.slow

@@ -117,7 +117,8 @@ def test_erasing_oneself_twice_with_open_form(slack, convenor):
     )
     assert "action items" in first.text
     open_short_form(slack, member, channel=CHANNEL)
-    member.fill({"what": "Nurses call patients"})
+    member.fill({"title": "Calls", "what": "Nurses call patients", "where": "Malta"})
+    member.fill({"result": "Fewer come back", "publish": "publish"})
 
     wait_for_reply(
         slack, member, "has been deleted", lambda: member.press(first, "Delete")

@@ -130,7 +130,7 @@ def test_stale_accept_button_does_not_accept_newer_revision(slack, convenor):
 
     chair.press(announcement, "Accept")
     slack.wait_until(
-        lambda: messages_with(chair, CHANNEL, "That button was out of date")
+        lambda: messages_with(chair, CHANNEL, "has changed", "Something else")
     )
     # The announcement itself is brought up to date by the outbox, a moment later.
     slack.wait_until(

@@ -86,6 +86,7 @@ class Deployment:
 
         def is_taken():
             person.fill({"what": title, "where": title[:20], "result": "It works."})
+            person.fill({"title": title, "publish": "publish"})
             outcome = person.submit()
             if not outcome.ok or outcome.errors:
                 self.refusals.append(str(outcome.errors))

@@ -235,7 +235,8 @@ def test_practice_can_be_shared_from_survey_message(slack, people):
 
     member.press(direct_messages(member)[0], "Share a practice")
     slack.wait_until(lambda: member.view is not None)
-    member.fill({"what": "Nurses call the patients at home", "where": "Tartu"})
+    member.fill({"title": "Nurses call the patients at home", "where": "Tartu"})
+    member.fill({"what": "We call.", "result": "Good", "publish": "publish"})
     assert member.submit().errors == {}
     wait_for_post(slack, member, "1 of 3 clusters answered")
     other.press(direct_messages(other)[0], "Nothing this time")
