@@ -10,6 +10,7 @@ import sqlalchemy as sa
 from sqlmodel import Session, col, select
 
 from bot.domain.common.errors import ErrorMessage
+from bot.domain.practices.content import Visibility
 from bot.domain.practices.models import REMOVED
 from bot.domain.surveys import Survey, SurveyAnswer, SurveyPractice
 from storage.common.conditions import After
@@ -106,7 +107,7 @@ def _practices(
         select(
             CallPracticeRow.call_id,
             PracticeRow,
-            PracticeRevisionRow.title,
+            PracticeRevisionRow,
             OrganisationRow.key,
         )
         .join(PracticeRow, col(PracticeRow.id) == CallPracticeRow.practice_id)
@@ -123,13 +124,14 @@ def _practices(
         .order_by(col(PracticeRow.number))
     )
     by_survey: defaultdict[int, list[SurveyPractice]] = defaultdict(list)
-    for survey_id, row, title, key in session.exec(query):
+    for survey_id, row, text, key in session.exec(query):
         by_survey[survey_id].append(
             SurveyPractice(
                 number=row.number or 0,
-                title=title,
+                title=text.title,
                 cluster=key or "",
                 shared_at=row.submitted_at or row.created_at,
+                is_group_only=text.visibility == Visibility.SIG_ONLY,
             )
         )
     return by_survey

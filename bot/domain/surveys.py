@@ -73,6 +73,7 @@ class SurveyPractice:
     title: str
     cluster: str
     shared_at: datetime
+    is_group_only: bool = False
 
     @property
     def ref(self) -> str:

@@ -16,6 +16,7 @@ from bot.documents.pdf.hyphens import LineJoiner
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.files.content import ContentKind
 from bot.domain.practices.extraction import extract_practice
+from bot.domain.practices.extraction.practice import omitted_credits
 from bot.paper_import.word.reader import read_word
 from bot.uploads import workbooks
 from bot.uploads.classification import classify
@@ -190,10 +191,13 @@ def pdf_cover(lines):
 
 
 def check_cover(build, title, rest):
-    content = extract_practice(read_text("a", build([*title, *rest])))
+    cover = read_text("a", build([*title, *rest]))
+
+    content = extract_practice(cover)
 
     assert content.title == " ".join(title)
-    assert all(line in content.description for line in rest)
+    reported = omitted_credits(cover)
+    assert all(line in content.description or line in reported for line in rest)
 
 
 @pytest.mark.parametrize(

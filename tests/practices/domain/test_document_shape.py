@@ -6,6 +6,7 @@ from bot.domain.practices import PracticeContent
 from bot.domain.practices.extraction import extract_practice
 from bot.domain.practices.extraction.practice import divided, omitted_credits
 from bot.domain.practices.extraction.titles import with_labelled_title
+from bot.domain.practices.texts import document_of
 
 BODY = "A nurse is on call by video for fourteen care homes."
 BACKGROUND = "Homes called an ambulance for every doubt. " * 20 + "It had to stop."
@@ -136,3 +137,9 @@ def test_bar_separates_a_title_from_its_text():
     content = extract_practice(with_labelled_title(f"shared CRM | {BODY}"))
 
     assert (content.title, content.description) == ("shared CRM", BODY)
+
+
+def test_nested_list_keeps_its_levels():
+    content = extract_practice(f"{BODY}\n• Homes:\n • small\n • large")
+
+    assert [b.level for b in document_of(content, "description")] == [0, 0, 1, 1]

@@ -223,8 +223,11 @@ def test_errors_are_inline_and_back_keeps_input(slack, people):
     assert direct_messages(member) == []
 
 
-@pytest.mark.slow
-def test_practice_can_be_shared_from_survey_message(slack, people):
+@pytest.mark.parametrize(
+    ("audience", "shown"),
+    [("publish", "Nurses call the patients at home"), ("group", "Members only")],
+)
+def test_practice_can_be_shared_from_survey_message(slack, people, audience, shown):
     chair, member, other = people
     open_form(slack, chair, "practices about remote monitoring")
     chair.fill({"until": "2026-12-04"})
@@ -236,7 +239,7 @@ def test_practice_can_be_shared_from_survey_message(slack, people):
     member.press(direct_messages(member)[0], "Share a practice")
     slack.wait_until(lambda: member.view is not None)
     member.fill({"title": "Nurses call the patients at home", "where": "Tartu"})
-    member.fill({"what": "We call.", "result": "Good", "publish": "publish"})
+    member.fill({"what": "We call.", "result": "Good", "publish": audience})
     assert member.submit().errors == {}
     wait_for_post(slack, member, "1 of 3 clusters answered")
     other.press(direct_messages(other)[0], "Nothing this time")
@@ -245,5 +248,5 @@ def test_practice_can_be_shared_from_survey_message(slack, people):
     press(slack, chair, "Close survey")
     slack.wait_until(lambda: channel_posts(member, "Survey results"))
     blocks = str(channel_posts(member, "Survey results")[0].blocks)
-    assert "*P-1* Nurses call the patients at home (Cluster ee)" in blocks
+    assert f"*P-1* {shown} (Cluster ee)" in blocks
     assert "_Nothing this time:_ Cluster pt" in blocks

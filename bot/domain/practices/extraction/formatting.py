@@ -1,5 +1,6 @@
 """Keeps the headings, lists and tables of a text when it becomes a field."""
 
+import math
 import re
 from collections.abc import Iterator, Sequence
 from itertools import groupby
@@ -18,11 +19,18 @@ _ITEM = re.compile(r"(?P<indent> *)- (?P<text>.+)")
 
 
 def has_structure(sections: Sequence[TextSection]) -> bool:
-    """Whether plain text would lose a heading or a table of the sections."""
+    """Whether plain text would lose a heading, a table or a nested list."""
     return any(
-        section.has_heading or section.subheadings or any(map(cells_of, section.lines))
+        section.has_heading
+        or section.subheadings
+        or any(map(_is_laid_out, section.lines))
         for section in sections
     )
+
+
+def _is_laid_out(line: str) -> bool:
+    item = _ITEM.fullmatch(line)
+    return bool(cells_of(line) or (item and item["indent"]))
 
 
 def as_document(sections: Sequence[TextSection]) -> RichDocument:
@@ -61,5 +69,5 @@ def _heading(text: str) -> RichBlock:
 
 
 def _item(match: re.Match[str]) -> RichBlock:
-    level = len(match["indent"]) // 2
+    level = math.ceil(len(match["indent"]) / 2)
     return RichBlock(kind=BlockKind.ITEM, spans=(TextSpan(match["text"]),), level=level)
