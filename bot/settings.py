@@ -231,7 +231,7 @@ class Settings(DatabaseSettings):
         if self.slack_bot_token is not None:
             return self
         if not self.slack_client_id:
-            raise ValueError("SLACK_BOT_TOKEN is not set")
+            raise ValueError("SLACK_BOT_TOKEN is not set; run convenor init")
         for name in ("slack_client_secret", "convenor_key", "convenor_url"):
             if not getattr(self, name):
                 raise ValueError(f"SLACK_CLIENT_ID needs {name.upper()}")

@@ -11,14 +11,12 @@ from bot.domain.common.files.streams import read_at_most
 from bot.domain.group.models import Sig
 from bot.memory import budget
 from bot.services.group import setup
+from bot.services.group.setup.settings import NO_GROUP_YET
 from bot.settings import load_database_url, load_without_slack
 from storage import migrate
 from storage.common.database import Database, open_database
 
-_NO_GROUP = (
-    "There is no group yet. Run: convenor import FILE. After an update, run: convenor "
-    "migrate"
-)
+_NO_GROUP = f"{NO_GROUP_YET}. After an update, run: convenor migrate"
 
 
 @contextmanager

@@ -29,6 +29,7 @@ from bot.services import exchange, practices
 from bot.services.actions import common as action_common
 from bot.services.group import setup
 from bot.services.group.members import today
+from bot.services.group.setup.settings import NO_GROUP_YET
 from bot.services.imports.spreadsheets import apply_plan, operator_caller
 from bot.settings import load_database_url
 from bot.uploads import spreadsheets, workbooks
@@ -48,7 +49,6 @@ from templates.practices import offline_form as offline_form_views
 commands = typer.Typer(
     help="Collect practices from people outside Slack.", no_args_is_help=True
 )
-_NO_GROUP = "There is no group yet. Run: convenor import FILE.json"
 _NOT_IMPORTED = "Nothing was imported."
 _IN_SLACK = "Send them to Convenor in Slack, where you can check them first."
 _ONLY_TABLES = "To import only its tables, use --as."
@@ -79,7 +79,7 @@ def form_command(
         with current_database(url) as database:
             themes, group = practices.offline_form_themes(database, sig)
     elif sig is not None:
-        raise NotFoundError(_NO_GROUP)
+        raise NotFoundError(NO_GROUP_YET)
     name = group.name if group else "our group"
     markdown, table = offline_form_views.files(
         offline_form_views.questions(themes), group=name

@@ -183,6 +183,7 @@ def test_draft_without_group_suggests_import(environment):
     result = run("whitepaper", "draft")
 
     assert "convenor import FILE.json" in result.output
+    assert "convenor init and convenor run, then type /sig setup" in result.output
 
 
 @pytest.mark.slow
@@ -202,7 +203,7 @@ def test_missing_setting_prints_one_line(environment, capsys):
     with pytest.raises(SystemExit) as caught:
         main()
 
-    line = "convenor: SLACK_BOT_TOKEN is not set; see .env.example\n"
+    line = "convenor: SLACK_BOT_TOKEN is not set; run convenor init; see .env.example\n"
     assert (caught.value.code, capsys.readouterr().err) == (1, line)
 
 

@@ -27,6 +27,11 @@ from storage.group import sigs as sig_rows
 
 logger = logging.getLogger(__name__)
 
+NO_GROUP_YET = (
+    "There is no group yet. To start one, run convenor init and convenor run, then "
+    "type /sig setup in Slack. To load a group's export, run: convenor import FILE.json"
+)
+
 
 def set_up(
     db: Database,
@@ -99,7 +104,7 @@ def get_or_only(db: Database, sig_id: int | None = None) -> Sig:
     with db.read() as session:
         if sig := sig_rows.find_or_only(session, sig_id):
             return sig
-    raise NotFoundError("There is no group yet. Run: convenor import FILE.json")
+    raise NotFoundError(NO_GROUP_YET)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
