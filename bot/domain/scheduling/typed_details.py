@@ -1,0 +1,275 @@
+"""Reads a meeting's details, typed after a command in any order, as form values."""
+
+import re
+from collections.abc import Iterator
+from datetime import date, timedelta
+from itertools import combinations
+from typing import NamedTuple
+
+from bot.domain.common.dates import AmbiguousDate, DateContext, PastDate, timezones
+from bot.domain.common.dates.days import DateSpan
+from bot.domain.common.dates.phrases import DatePhrase, parse_tokens
+from bot.domain.common.dates.times import day_and_time, parse_minutes
+from bot.domain.common.dates.tokeniser import tokenise
+from bot.domain.common.dates.tokens import Token, TokenKind, kind_set
+from bot.domain.common.form_input import URL_LIMIT
+from bot.domain.meetings.models import MeetingFormat
+from bot.domain.scheduling import planning
+from bot.domain.scheduling.planning import DURATION_RANGE, TITLE_LIMIT, Repeats
+
+_MAX_LENGTH = 300
+_GAP = " | "  # replaces what has been read
+_LINK = rf"(?:\blink:? )?(https?://\S{{1,{URL_LIMIT - 9}}}[^\s,.)])(?=[\s,.)]|$)"
+_QUOTED = r"[\"“„]([^\"“”]+)[\"“”]"
+_ABOUT = r"(?:(?<=\d)|(?<=min)) about (?!.*\d[:.]\d)([^|]*[^| ])"
+_PEOPLE = r"(?:\b(?:with|invite) )?(?<!\S)@[^\W\d][\w.-]*(?:(?:,| and)? @[\w.-]+)*"
+# "2h" is a duration, but "14h" is a time.
+_DURATION = (
+    r"(?<![\w:.])(\d{1,3} ?min(?:ute)?s?|\d(?:[.,]\d+)? ?(?:hour|hr)s?"
+    r"(?: \d\d ?min\w*)?"
+    r"|[1-6](?:[.,]5)? ?h(?:\d\d)?|(?<!by )(?:an|one) hour)\b(?! later| earlier)"
+)
+_HOUR = r"(?:[01]?\d|2[0-3])"
+_SUFFIX = r" ?(?:[ap]\.?m\b\.?|h\b|uhr\b)"
+_CLOCK = rf"{_HOUR}(?:[:.h][0-5]\d)?(?:{_SUFFIX})?"
+_CLEAR_TIME = rf"{_HOUR}(?:[:h][0-5]\d(?:{_SUFFIX})?|(?:\.\d\d)?{_SUFFIX})"
+_TO = r" ?(?:-|\u2013|to|until) ?"
+# The clearest first: "10.05" and "9-12" could also be dates.
+_TIMES = (
+    rf"(?:{_CLOCK}[-\u2013])?{_CLEAR_TIME}",
+    rf"(?<=\bat ){_CLOCK}|(?<=from ){_HOUR}(?= to \d)|noon",
+    rf"{_HOUR}\.[0-5][05]",
+    rf"{_HOUR}[-\u2013]{_HOUR}(?! (?-i:[A-Z][a-z]))",
+)
+_WEEKDAY = r"(?:mon|tues|wednes|thurs|fri|satur|sun)day"
+_NTH = r"(?:first|second|third|fourth|last|[1-4](?:st|nd|rd|th)?)"
+_INTERVAL = (
+    r"\b(?:every|each|of the) (?:(other|second|two|three|[1-9]) )?(week|month)s?\b"
+)
+_ADVERBS = {
+    "weekly": (Repeats.WEEKS, "1"),
+    "biweekly": (Repeats.WEEKS, "2"),
+    "fortnightly": (Repeats.WEEKS, "2"),
+    "monthly": (Repeats.WEEKDAY, "1"),
+    "quarterly": (Repeats.WEEKDAY, "3"),
+}
+_COUNTS = {"other": "2", "second": "2", "two": "2", "three": "3", "a": "1", "one": "1"}
+_NOT_IN_A_DAY = kind_set("OTHER STOP TIME HOLIDAY MEETING CONNECTOR")
+_DAY = date | AmbiguousDate | PastDate
+_JOINERS = (
+    "a|an|the|on|at|for|from|of|to|and|about|called|every|each|starting|recurring"
+    "|repeat|title|date|time|duration|because|same time"
+)
+_EDGE = rf"(?:[\s,;:.@\u2013\u2014-]|\b(?:{_JOINERS})(?![\w-]))"
+
+
+class TypedDetails(NamedTuple):
+    """Form values, the text left over, and the days that an unclear date may mean."""
+
+    values: dict[str, str]
+    unused: str
+    possible_days: tuple[date, ...]
+
+
+def read_details(
+    text: str, *, today: date, zone: str, near: date | None = None
+) -> TypedDetails:
+    """Read a new meeting, or changes to the one on the day ``near``."""
+    reader = _Reader(text, today)
+    reader.take_title_and_link()
+    reader.take_duration()
+    clock = reader.take_time()
+    first_day = None if near else reader.take_recurrence()
+    day = first_day or reader.take_day(near)
+    values = reader.values
+    if day:
+        values["day"] = str(day)
+    values |= day_and_time(clock, today=today, near=day or near or today, zone=zone)
+    if not near and "day" in values:
+        values.setdefault("repeats", Repeats.ONCE.value)
+    reader.take_rest(is_title=not near or text.startswith("title"))
+    unused = ", ".join(filter(None, reader.unused))
+    return TypedDetails(values, unused, reader.possible_days)
+
+
+def read_lead_times(text: str) -> tuple[str, ...]:
+    """Read "1 day and 1 hour before"; empty unless all of them are on offer."""
+    minutes = {"w": 7 * 24 * 60, "d": 24 * 60, "h": 60, "m": 1}
+    pattern = r"\b(\d{1,3}|a|one|two|three)n? ?(week|day|hour|min|h\b)"
+    lead_times = [
+        int(_COUNTS.get(number, number)) * minutes[unit[0]]
+        for number, unit in re.findall(pattern, text.lower().replace("the ", "a "))
+    ]
+    is_offered = set(lead_times) <= set(planning.LEAD_TIME_OPTIONS)
+    return tuple(map(str, lead_times)) if is_offered else ()
+
+
+class _Reader:
+    """Takes one detail after another out of a text."""
+
+    def __init__(self, text: str, today: date) -> None:
+        self.text = " ".join(text.split())
+        self.today = today
+        self.values: dict[str, str] = {}
+        self.unused: list[str] = []
+        self.possible_days: tuple[date, ...] = ()
+
+    def _cut(self, start: int, end: int) -> str:
+        words = self.text[start:end]
+        self.text = self.text[:start] + _GAP + self.text[end:]
+        return words
+
+    def _take(self, pattern: str) -> re.Match[str] | None:
+        match = re.search(pattern, self.text, re.IGNORECASE)
+        if match:
+            self._cut(*match.span())
+        return match
+
+    def take_title_and_link(self) -> None:
+        if link := self._take(_LINK):
+            self.values["join_url"] = link[1]
+        self.unused.append(self._cut(_MAX_LENGTH, len(self.text)))
+        if title := self._take(_QUOTED) or self._take(_ABOUT):
+            self._set_title(title[1])
+        if people := self._take(_PEOPLE):
+            self.unused.append(people[0])
+
+    def _set_title(self, title: str) -> None:
+        self.values["title"] = title[:TITLE_LIMIT]
+        self.unused.append(title[TITLE_LIMIT:])
+
+    def take_duration(self) -> None:
+        if duration := self._take(_DURATION):
+            shortest, longest = DURATION_RANGE
+            minutes = parse_minutes(re.sub(r"^\D+ ", "1 ", duration[1])) or 0
+            self.values["duration"] = str(min(max(minutes, shortest), longest))
+
+    def take_time(self) -> str:
+        """Return a time with its end and its zone, as ``day_and_time`` reads them."""
+        self.text = re.sub(r"(?<=\d)T(?=\d\d:)", " ", self.text)
+        for start in _TIMES:
+            pattern = rf"(?i)(?<![\w./:-])(?:{start})(?:{_TO}{_CLOCK})?(?![./:]?\d)"
+            if match := re.search(pattern, self.text):
+                clock = self._cut(*match.span()).replace(" to ", "-")
+                return f"{clock} {self._take_zone(match.start())}"
+        return ""
+
+    def _take_zone(self, time_at: int) -> str:
+        for zone in timezones.mentions(self.text):
+            name = self.text[zone.start : zone.end]
+            follows_time = re.fullmatch(r"[ |(]+", self.text[time_at : zone.start])
+            # Elsewhere, "Lisbon" and "UK" are part of the title.
+            if follows_time or re.search(r"[A-Z]{3}|/| time", name):
+                return self._cut(zone.start, zone.end)
+        return ""
+
+    def take_recurrence(self) -> date | None:
+        """Read how the meeting repeats; return its first day if the rule has one."""
+        self._take_interval()
+        lead = "" if "repeats" in self.values else "(?:every|each) "
+        rule = self._take(rf"\b{lead}(?:(other|{_NTH}) )?({_WEEKDAY})s?\b")
+        if not rule and lead:
+            return None
+        if last := self._take_limit("until"):
+            self.values["ends_on"] = str(last.last)
+        if not rule:
+            return None
+        nth = tokenise(rule[1] or "other")[0].value
+        self.values.setdefault("repeats", Repeats.WEEKS.value)
+        self.values.setdefault("every", "2" if rule[1] == "other" else "1")
+        if nth:
+            repeats = Repeats.LAST_WEEKDAY if nth < 0 else Repeats.WEEKDAY
+            self.values["repeats"] = repeats.value
+        tomorrow = self.today + timedelta(days=1)
+        first = self._take_limit("(?:starting|from)(?: in| on| from)?")
+        day = max(first.first, tomorrow) if first else self.take_day(None) or tomorrow
+        while not _is_nth(day, nth, tokenise(rule[2])[0].value):
+            day += timedelta(days=1)
+        return day
+
+    def _take_interval(self) -> None:
+        adverbs = rf"\b({'|'.join(_ADVERBS)})\b"
+        if adverb := re.search(adverbs, self.text.lower().replace("bi-", "bi")):
+            repeats, every = _ADVERBS[adverb[1]]
+            self.values |= {"repeats": repeats.value, "every": every}
+        if interval := self._take(_INTERVAL):
+            is_weekly = interval[2].lower() == "week"
+            repeats = Repeats.WEEKS if is_weekly else Repeats.WEEKDAY
+            every = (interval[1] or "1").lower()
+            self.values["repeats"] = repeats.value
+            self.values["every"] = _COUNTS.get(every, every)
+        is_monthly = self.values.get("repeats") == Repeats.WEEKDAY
+        if is_monthly and re.search(r"the \d\d?(?:st|nd|rd|th)", self.text):
+            self.values["repeats"] = Repeats.DAY.value
+
+    def _take_limit(self, lead: str) -> DateSpan | None:
+        """Read "until June" or "from 3 March"."""
+        match = re.search(rf"(?i)\b{lead} ", self.text)
+        if not match:
+            return None
+        tokens = tokenise(f"by {self.text[match.end() :]}")
+        for length in range(len(tokens), 1, -1):
+            phrase = parse_tokens(tokens[:length], DateContext(day=self.today))
+            if phrase and isinstance(span := phrase.meaning, date | DateSpan):
+                self._cut(match.start(), match.end() + phrase.end - len("by "))
+                return DateSpan(span, span) if isinstance(span, date) else span
+        return None
+
+    def take_day(self, near: date | None) -> date | None:
+        """Read the longest date; of several meanings, take the usual one in Europe."""
+        self.text = re.sub(r"(?<!\S)(\d\d?\.\d\d?)(?= +(?:at +)?\|)", r"\1.", self.text)
+        phrase = max(
+            self._dates(), key=lambda each: each.end - each.start, default=None
+        )
+        if phrase is None:
+            return None
+        words = self._cut(phrase.start, phrase.end)
+        values = day_and_time(words, today=self.today, near=near or self.today)
+        if "day" in values:
+            return date.fromisoformat(values["day"])
+        if not isinstance(phrase.meaning, AmbiguousDate):
+            self.unused.append(words)
+            return None
+        days = phrase.meaning.days
+        self.possible_days = days
+        day_first = (day for day in days if day.day == tokenise(words)[0].value)
+        return next(day_first, days[-1])
+
+    def _dates(self) -> Iterator[DatePhrase]:
+        tokens = [_as_weekday(token) for token in tokenise(self.text)]
+        for start, end in combinations(range(len(tokens) + 1), 2):
+            part = tokens[start:end]
+            if _NOT_IN_A_DAY.isdisjoint(token.kind for token in part):
+                phrase = parse_tokens(part, DateContext(day=self.today))
+                if phrase and not phrase.lead and isinstance(phrase.meaning, _DAY):
+                    yield phrase
+
+    def take_rest(self, *, is_title: bool) -> None:
+        """Use what is left as the format, the location and the title."""
+        for part in re.split(r"\(? *\| *\)?", self.text):
+            words = re.sub(rf"^{_EDGE}+|{_EDGE}+$", "", part)
+            if re.fullmatch(r"(?:next )?(?:meeting)?", words) or words in _ADVERBS:
+                continue
+            if re.fullmatch(r"(?i)online|(?:via )?(?:zoom|teams)", words):
+                self.values["mode"] = MeetingFormat.ONLINE.value
+            elif place := re.fullmatch(
+                r"(?:in|location:?(?: to)?) ([A-Z].{,150})", words
+            ):
+                self.values["place"] = place[1]
+            elif is_title and "title" not in self.values:
+                self._set_title(words.removeprefix("meeting about "))
+            else:
+                self.unused.append(words)
+
+
+def _as_weekday(token: Token) -> Token:
+    """Read "wed" and "sat" as days, which they are in a line about a meeting."""
+    is_short = token.kind is TokenKind.SHORT_WEEKDAY
+    return token._replace(kind=TokenKind.WEEKDAY) if is_short else token
+
+
+def _is_nth(day: date, nth: int, weekday: int) -> bool:
+    """Whether it is the nth such weekday of its month; -1 is the last, and 0 any."""
+    is_last = (day + timedelta(weeks=1)).month != day.month
+    is_in_week = is_last if nth < 0 else nth in {0, (day.day + 6) // 7}
+    return is_in_week and day.weekday() == weekday
