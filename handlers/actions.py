@@ -1,5 +1,6 @@
 """`/action`: create, list and update action items."""
 
+import re
 import uuid
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
@@ -25,6 +26,7 @@ from bot.domain.common.errors import (
     NotAllowedError,
 )
 from bot.domain.common.permissions import Permission
+from bot.domain.common.text import MENTION, decode_slack
 from bot.services.actions import commands as action_commands
 from bot.services.actions import creation
 from bot.services.actions import queries as action_queries
@@ -55,6 +57,8 @@ from templates.common.messages import Post
 from templates.meetings import cards as meeting_cards
 
 COMMAND = "/action"
+# An export always has both formats.
+_FORMAT = re.compile(r"(?i)\b(?:(?:to|as) )?(?:excel|xlsx?|csv|json|spreadsheet)\b")
 
 
 class _Operation(NamedTuple):
@@ -165,8 +169,11 @@ def bind(on: Router) -> None:
     _allow_leading_verbs(on)
 
 
-def new_command(request: Request, _: str = "") -> None:
-    request.open_modal(_form(request, ActionDraft(), f"form:{uuid.uuid4().hex}"))
+def new_command(request: Request, text: str = "") -> None:
+    if text:
+        _propose(request, request.raw_arguments)
+    else:
+        request.open_modal(_form(request, ActionDraft(), f"form:{uuid.uuid4().hex}"))
 
 
 def mine_command(request: Request, _: str) -> None:
@@ -174,7 +181,20 @@ def mine_command(request: Request, _: str) -> None:
 
 
 def list_command(request: Request, text: str) -> None:
+    # "due this week" is no filter, but the list is sorted by date.
+    text, due, when = f" {request.raw_arguments}".partition(" due ")
     _list(request, parse_filter(text))
+    request.report_unused(f"{due}{when}".strip())
+
+
+def remove_command(request: Request, text: str) -> None:
+    """Ask before cancelling, even if the reason has been given."""
+    if not text:
+        request.reply(cards.ask_which_action("cancel"))
+        return
+    (number, *others), reason = split_arguments(text)
+    details = request.read(action_queries.editable, number=number, others=others)
+    request.open_modal(edit_modals.cancel(details, reason))
 
 
 def operation_command(word: str) -> CommandHandler:
@@ -196,11 +216,11 @@ def _allow_leading_verbs(on: Router) -> None:
         if drafts.is_action_reference(line):
             show(args, line)
         else:
-            _propose(on.request(args))
+            _propose(on.request(args), args.body["text"])
 
     def dispatch(word: str, handler: SubcommandHandler, args: Args, rest: str) -> None:
         if drafts.starts_task(word, rest):
-            _propose(on.request(args))
+            _propose(on.request(args), args.body["text"])
         else:
             handler(args, rest)
 
@@ -231,11 +251,10 @@ def _record(request: Request, action: create_modal.PendingAction | None = None) 
     return create_modal.confirmation(recorded)
 
 
-def _propose(request: Request) -> None:
+def _propose(request: Request, text: str) -> None:
     """Preview a typed action item, or open the modal if it exceeds a limit."""
     body = request.args.body
-    # Use the raw text: decoding a mention loses its user id.
-    text = str(body.get("text") or "")
+    text = drafts.with_owner_first(text)
     names = {} if text.startswith("<@") else slack_names(request)
     parsed = request.read(creation.interpret, text=text, names=names)
     source = f"typed:{uuid.uuid5(uuid.NAMESPACE_OID, body['trigger_id']).hex}"
@@ -354,6 +373,7 @@ def _show_button(request: Request) -> None:
 
 
 def export_command(request: Request, filters: str) -> None:
+    filters = _FORMAT.sub("", request.raw_arguments)
     listing = request.read(action_queries.export, text=filters)
     make = partial(action_files.export_files, listing, group=request.caller.sig.name)
     request.send_files(make, action_files.delivery_messages(listing))
@@ -364,10 +384,14 @@ def _run_command(word: str, operation: _Operation, request: Request, rest: str) 
         request.reply(cards.ask_which_action(word))
         return
     numbers, more = split_arguments(rest, is_date=operation in {_DUE, _SNOOZE})
+    unused = "" if operation.parameter else more
     if operation is _ASSIGN and more:
-        # Use the raw text: decoding a mention loses its user id.
-        more = str(request.args.body.get("text") or "").split(maxsplit=2)[-1]
+        more = split_arguments(request.raw_arguments)[1].removeprefix("to ")
+        more = f"<@{request.origin.user_id}>" if more == "me" else more
+        if mention := MENTION.search(more):
+            unused = decode_slack(more[mention.end() :]).strip()
     _run(operation, request, numbers, more.strip())
+    request.report_unused(unused)
 
 
 def _run_button(operation: _Operation, request: Request) -> None:

@@ -64,6 +64,9 @@ def poll_command(request: Request, text: str) -> None:
             request.reply(
                 poll_messages.listing(all_polls, sig_id=sig_id, may_add=may_add)
             )
+        case [_, _, *_]:
+            _open_form(request, _default_draft(request, ""))
+            request.report_unused(text)
         case _:
             request.reply(
                 poll_messages.card(request.read(poll_commands.get_by_number, text=text))

@@ -2,6 +2,9 @@
 
 from typing import Any
 
+from bot.domain.actions.lists import ONLY_FILTERS
+from bot.domain.common import command_words as say
+from bot.domain.common.command_words import Takes, Wording
 from bot.domain.common.outbox import MessageKind
 from bot.features.base import Feature, renderer
 from bot.features.command import Command
@@ -18,11 +21,17 @@ from templates.actions import confirmations as action_confirmations
 from templates.actions import create_modal
 from templates.actions import reminders as action_reminders
 
+# In "create a survey" and "add Ben to the list", the verb belongs to the task.
+_TASK = r"(?!(?:\S+ to )?(?:the|an?|our|their) )"
+_OWNER = r"$|:? ?(?:to )?(?:<@[^>]*>|me|(?-i:[A-Z]\S*+ ?)+)$"
+_REMINDED = "I remind owners automatically, so I haven't sent an extra reminder."
+
 
 def _operation(words: str, example: str = "A-13", **details: Any) -> Command:
     """Declare a command that changes an existing action item."""
     handler = actions_handlers.operation_command(words.removeprefix("/action "))
     check = actions_handlers.check_action
+    details["takes"] = Takes.NUMBER_AND_TEXT
     return Command(words, example, handler=handler, check=check, **details)
 
 
@@ -30,6 +39,11 @@ _COMMANDS = (
     Command(
         "/action",
         handler=actions_handlers.new_command,
+        wordings=[
+            Wording(f"{say.CREATE}, todo", _TASK),
+            Wording("assign", r"<@\S+ (?!to #?\d|to A-)\S+ \S"),
+            Wording("remind", r"(?:me|<@[^>]*>) to "),
+        ],
         use_case=creation.record,
         help=(
             "add an action item with a form, or in one line, such as `/action Anna "
@@ -47,6 +61,8 @@ _COMMANDS = (
     Command(
         "/action mine",
         handler=actions_handlers.mine_command,
+        takes=Takes.NOTHING,
+        wordings=[Wording(say.MINE, say.END)],
         use_case=action_queries.list_actions,
         help="list your own and your cluster's actions",
         button="My actions",
@@ -55,10 +71,24 @@ _COMMANDS = (
     Command(
         "/action list",
         handler=actions_handlers.list_command,
+        wordings=[
+            Wording("remind everyone, remind all", ONLY_FILTERS, note=_REMINDED),
+            Wording(
+                "last meeting",
+                say.END,
+                after="list",
+                note="These are all open actions. For one meeting, add its number.",
+            ),
+            # A mention on its own opens the form, with that owner.
+            Wording("", f"(?!<@[^>]*>$){ONLY_FILTERS}"),
+            Wording(f"{say.SHOW}, ls, overview, status", ONLY_FILTERS),
+            Wording("due", r"this \w+$|next \w+$|today$|soon$", adds="due"),
+            Wording(say.REMIND, ONLY_FILTERS, note=_REMINDED),
+        ],
         use_case=action_queries.list_actions,
         help=(
-            "list open actions; add `overdue`, `all`, `meeting M-4`, or `cluster` "
-            "and a name"
+            "list open actions; add `overdue`, `all`, an @name, `meeting M-4`, or "
+            "`cluster` and a name"
         ),
         button="List actions",
         intents=(
@@ -73,6 +103,14 @@ _COMMANDS = (
         "/action show",
         "A-13",
         handler=actions_handlers.show_command,
+        takes=Takes.NUMBER,
+        wordings=[
+            Wording("", "<@[^>]*>$"),
+            Wording("", say.END),
+            Wording(f"{say.SHOW}, {say.CHANGE}, status, comment, note"),
+            Wording(say.FINISH.removeprefix("done, "), f"(?!{say.COMMENT})"),
+            Wording(say.REMIND, note=_REMINDED),
+        ],
         use_case=action_queries.show,
         help="show an action and where it came from",
         button="View action",
@@ -80,6 +118,7 @@ _COMMANDS = (
     ),
     _operation(
         "/action done",
+        wordings=[Wording(say.FINISH, say.COMMENT, after="mark, set, update, status")],
         use_case=action_commands.complete,
         help="mark it as done; you can add a link or a comment as evidence",
         intents=(
@@ -98,6 +137,11 @@ _COMMANDS = (
     ),
     _operation(
         "/action start",
+        wordings=[
+            Wording(
+                "started, in progress", say.COMMENT, after="mark, set, update, status"
+            )
+        ],
         use_case=action_commands.start,
         help="mark it as in progress",
         intents=(
@@ -106,12 +150,16 @@ _COMMANDS = (
     ),
     _operation(
         "/action reopen",
+        wordings=[
+            Wording("undo, undone, not done, restore", say.COMMENT, after="mark")
+        ],
         use_case=action_commands.reopen,
         help="reopen a completed or cancelled action",
         intents=(IntentSpec(Effect.CHANGES, "Reopen {A}", arguments="{A}"),),
     ),
     _operation(
         "/action take",
+        wordings=[Wording("claim", say.END)],
         use_case=action_commands.assign_to_self,
         help="assign an action without an owner to yourself",
         intents=(
@@ -120,6 +168,12 @@ _COMMANDS = (
     ),
     _operation(
         "/action assign",
+        wordings=[
+            Wording(
+                "assign, reassign, give, transfer, owner", _OWNER, after=say.CHANGE
+            ),
+            Wording("move", "to <@"),
+        ],
         use_case=action_commands.assign,
         help="assign it to an @person or a cluster",
         intents=(
@@ -131,6 +185,13 @@ _COMMANDS = (
     _operation(
         "/action due",
         "A-13 next Friday",
+        wordings=[
+            Wording(say.POSTPONE, say.BY_PERIOD, request="postpone {}"),
+            Wording(
+                "due, due date, date, deadline", after=f"{say.CHANGE}, {say.POSTPONE}"
+            ),
+            Wording(say.POSTPONE),
+        ],
         use_case=action_commands.set_due_date,
         help="change the due date; `none` removes it",
         intents=(
@@ -154,6 +215,7 @@ _COMMANDS = (
     ),
     _operation(
         "/action block",
+        wordings=[Wording("blocked", after="mark")],
         use_case=action_commands.block,
         help=("mark it as blocked and say why; I'll notify the chair and secretariat"),
         intents=(
@@ -180,6 +242,12 @@ _COMMANDS = (
             ),
         ),
     ),
+    Command(
+        "/action confirm-cancel",
+        handler=actions_handlers.remove_command,
+        takes=Takes.NUMBER_AND_TEXT,
+        wordings=[Wording(say.REMOVE)],
+    ),
     _operation(
         "/action link",
         "A-13 D-4",
@@ -205,6 +273,7 @@ _COMMANDS = (
     Command(
         "/action export",
         handler=actions_handlers.export_command,
+        wordings=[Wording(say.EXPORT, r"(?:csv|excel)?$")],
         use_case=action_queries.export,
         help=(
             "download actions as a spreadsheet and JSON; takes the same filters as "

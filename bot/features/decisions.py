@@ -1,5 +1,7 @@
 """Decisions and written votes."""
 
+from bot.domain.common import command_words as say
+from bot.domain.common.command_words import Takes, Wording
 from bot.domain.common.outbox import MessageKind
 from bot.features.base import Feature, renderer
 from bot.features.command import Command
@@ -12,6 +14,7 @@ _COMMANDS = (
     Command(
         "/decision",
         handler=decisions_handlers.new_command,
+        wordings=[Wording(f"{say.CREATE}, record, log", "(?!an? |the )")],
         fallback=decisions_handlers.new_command,
         use_case=decisions.record,
         help=(
@@ -30,6 +33,8 @@ _COMMANDS = (
     Command(
         "/decision list",
         handler=decisions_handlers.list_command,
+        takes=Takes.NOTHING,
+        wordings=[Wording(say.LIST, say.END)],
         use_case=decisions.list_decisions,
         help="list all decisions, including pending ones",
         button="List decisions",
@@ -39,6 +44,8 @@ _COMMANDS = (
         "/decision show",
         "D-5",
         handler=decisions_handlers.show_command,
+        takes=Takes.NUMBER,
+        wordings=[Wording("", say.END), Wording(f"{say.SHOW}, {say.REMOVE}", say.END)],
         use_case=decisions.get_decision,
         help="show its details",
         intents=(IntentSpec(Effect.READS, "Show {D}", arguments="{D}"),),
@@ -47,6 +54,8 @@ _COMMANDS = (
         "/decision supersede",
         "D-5",
         handler=decisions_handlers.supersede_command,
+        takes=Takes.NUMBER_AND_TEXT,
+        wordings=[Wording(f"{say.CHANGE}, replace", say.END)],
         use_case=decisions.record,
         help="record a decision that replaces it; add D-8 to use an existing one",
         intents=(

@@ -1,5 +1,6 @@
 """Taking part by email."""
 
+from bot.domain.common.command_words import Takes
 from bot.features.base import Feature
 from bot.features.command import Command
 from bot.intents.catalogue import Effect, IntentSpec
@@ -11,6 +12,7 @@ _COMMANDS = (
     Command(
         "/sig mail",
         handler=email_handlers.mail_command,
+        takes=Takes.NOTHING,
         aliases=("email", "e-mail"),
         use_case=subscription_service.list_subscriptions,
         help="take part by email",

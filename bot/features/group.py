@@ -2,6 +2,8 @@
 
 from functools import partial
 
+from bot.domain.common import command_words as say
+from bot.domain.common.command_words import Takes, Wording
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import Permission
 from bot.features.base import Feature, renderer
@@ -48,6 +50,8 @@ _COMMANDS = (
     Command(
         "/sig setup",
         handler=setup_handlers.setup_command,
+        takes=Takes.NOTHING,
+        wordings=[Wording("settings, config, set up, create", say.END)],
         anybody=True,
         help="set up a group in this channel, or change its settings",
         rank=1,
@@ -84,6 +88,7 @@ _COMMANDS = (
     Command(
         "/sig members remove",
         "@name",
+        wordings=[Wording(say.REMOVE, r"<@[^>]*>$")],
         use_case=members.remove,
         help="remove someone from the group",
         intents=(
@@ -94,6 +99,7 @@ _COMMANDS = (
     ),
     Command(
         "/sig members invite",
+        wordings=[Wording("invite", r"(?:<@[^>]*>)?$")],
         use_case=members.invite,
         help="invite a guest on behalf of your cluster",
         intents=(IntentSpec(Effect.CHANGES, "Invite someone to the group"),),
@@ -114,6 +120,7 @@ _COMMANDS = (
     Command(
         "/sig leave",
         handler=members_handlers.leave_command,
+        takes=Takes.NOTHING,
         use_case=members.leave,
         help="leave the group",
         intents=(IntentSpec(Effect.READS, "Leave the group"),),

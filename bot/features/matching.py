@@ -1,5 +1,6 @@
 """Offers, requests and introductions between clusters."""
 
+from bot.domain.common.command_words import Takes
 from bot.domain.common.outbox import MessageKind
 from bot.features.base import Feature, renderer
 from bot.features.command import Command
@@ -32,6 +33,7 @@ _COMMANDS = (
     Command(
         "/sig match",
         handler=matching_handlers.match_command,
+        takes=Takes.NOTHING,
         use_case=matching.list_matches,
         help="find offers and requests that match across clusters",
         button="View matches",

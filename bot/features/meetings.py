@@ -1,5 +1,7 @@
 """Meetings once they exist: calendars, RSVPs and attendance."""
 
+from bot.domain.common import command_words as say
+from bot.domain.common.command_words import Takes, Wording
 from bot.features.base import Feature
 from bot.features.command import Command
 from bot.intents.catalogue import Effect, IntentSpec
@@ -14,6 +16,12 @@ _COMMANDS = (
     Command(
         "/meeting rsvp",
         handler=rsvps_handlers.rsvp_command,
+        takes=Takes.NUMBER_AND_TEXT,
+        wordings=[
+            Wording("attendees, participants, who is coming"),
+            Wording("accept", say.END, adds="yes"),
+            Wording("decline", say.END, adds="no"),
+        ],
         use_case=rsvps.answer,
         help="reply to the invitation and see who's attending",
         rank=2,
@@ -35,6 +43,7 @@ _COMMANDS = (
         "/meeting attendance",
         "M-4",
         handler=attendance_handlers.attendance_command,
+        takes=Takes.NUMBER,
         aliases=("attend",),
         use_case=attendance.get_sheet,
         help="see who attended; the chair or secretariat can record it",
@@ -45,6 +54,8 @@ _COMMANDS = (
     Command(
         "/meeting calendar",
         handler=calendars_handlers.calendar_command,
+        takes=Takes.NUMBER,
+        wordings=[Wording("ics, ical, add to calendar")],
         use_case=feeds.open_feed,
         help="get your personal link to subscribe to all meetings",
         intents=(
@@ -62,6 +73,8 @@ _COMMANDS = (
     Command(
         "/meeting guests",
         handler=calendars_handlers.guests_command,
+        takes=Takes.NOTHING,
+        wordings=[Wording("invite", r".*\w@")],
         use_case=guests.list_guests,
         help="manage guests without Slack, who are invited by email",
         intents=(IntentSpec(Effect.READS, "Invite a guest by email"),),
@@ -69,6 +82,8 @@ _COMMANDS = (
     Command(
         "/meeting remind",
         handler=rsvps_handlers.remind_command,
+        takes=Takes.NUMBER_AND_TEXT,
+        wordings=[Wording("send reminder", say.END)],
         use_case=rsvps.remind,
         help=(
             "remind the clusters that haven't replied; add `everyone` to post in "

@@ -1,5 +1,7 @@
 """Live meetings, notes and minutes."""
 
+from bot.domain.common import command_words as say
+from bot.domain.common.command_words import Takes, Wording
 from bot.domain.common.outbox import MessageKind
 from bot.features.base import Feature, renderer
 from bot.features.command import Command
@@ -16,10 +18,16 @@ from templates.minutes import live as live_views
 from templates.minutes import messages as minutes_messages
 from templates.minutes import withdrawals as withdrawal_views
 
+# The minutes have a button for each of these.
+_MINUTES_VERBS = (
+    f"{say.CREATE}, {say.SHOW}, {say.CHANGE}, {say.PRODUCE}, {say.IMPORT}, "
+    f"{say.EXPORT}, send, share, post, publish, approve, write, paste"
+)
 _COMMANDS = (
     Command(
         "/meeting start",
         handler=live_handlers.start_command,
+        takes=Takes.NUMBER_AND_TEXT,
         use_case=live.start,
         help="optional: open a thread for notes during the meeting",
         intents=(
@@ -46,6 +54,7 @@ _COMMANDS = (
     Command(
         "/meeting end",
         handler=live_handlers.end_command,
+        takes=Takes.NUMBER_AND_TEXT,
         use_case=live.end,
         help="optional: close that thread",
         intents=(
@@ -57,6 +66,11 @@ _COMMANDS = (
         "/meeting minutes",
         "M-4",
         handler=approval_handlers.minutes_command,
+        takes=Takes.NUMBER_AND_TOPIC,
+        wordings=[
+            Wording("minutes send, minutes approve, minutes edit, upload", say.END),
+            Wording("minutes, notes, summary", after=_MINUTES_VERBS),
+        ],
         use_case=live.get_record,
         help="read, post or withdraw the minutes",
         button="View minutes",

@@ -2,6 +2,8 @@
 
 from functools import partial
 
+from bot.domain.common import command_words as say
+from bot.domain.common.command_words import Takes, Wording
 from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Permission
 from bot.features.base import Feature, renderer
@@ -80,6 +82,11 @@ _COMMANDS = (
         "/practice show",
         "P-7",
         handler=practice_cards_handlers.show,
+        takes=Takes.NUMBER,
+        wordings=[
+            Wording("", say.END),
+            Wording(f"{say.SHOW}, status, comment, comment on"),
+        ],
         use_case=practices.find,
         help="read a practice",
         rank=4,
@@ -88,6 +95,9 @@ _COMMANDS = (
     Command(
         "/sig status",
         handler=status_handlers.status_command,
+        takes=Takes.NOTHING,
+        button="View status",
+        wordings=[Wording("info, overview", say.END)],
         use_case=status.read,
         help="see the group's status at a glance",
         rank=2,
@@ -140,6 +150,7 @@ _COMMANDS = (
     Command(
         "/sig page",
         handler=status_handlers.page_command,
+        takes=Takes.NOTHING,
         use_case=upcoming_service.reserve_page,
         help="add a group page to the channel, which I'll keep up to date",
         intents=(IntentSpec(Effect.CHANGES, "Add a group page to the channel"),),
@@ -159,6 +170,7 @@ _COMMANDS = (
     Command(
         "/sig deadlines",
         handler=briefings_handlers.deadlines_command,
+        takes=Takes.NOTHING,
         use_case=waiting_queries.read,
         help="see what's due, and when",
         rank=8,
@@ -205,6 +217,7 @@ _COMMANDS = (
     Command(
         "/sig privacy",
         handler=privacy_handlers.privacy_command,
+        takes=Takes.NOTHING,
         anybody=True,
         help="view, correct or delete your data",
         intents=(IntentSpec(Effect.READS, "Show your data"),),
@@ -212,6 +225,7 @@ _COMMANDS = (
     Command(
         "/meeting join",
         handler=briefings_handlers.join_command,
+        takes=Takes.NUMBER,
         use_case=meeting_queries.show,
         help="get the join link",
         intents=(IntentSpec(Effect.READS, "Get the join link", arguments="[{M}]"),),
@@ -219,6 +233,7 @@ _COMMANDS = (
     Command(
         "/action reminders",
         handler=digests_handlers.reminders_command,
+        takes=Takes.NOTHING,
         use_case=settings.set_digest,
         help="pause your reminders, or turn your weekly digest off or on",
     ),

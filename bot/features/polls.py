@@ -2,6 +2,8 @@
 
 from functools import partial
 
+from bot.domain.common import command_words as say
+from bot.domain.common.command_words import Wording
 from bot.domain.common.outbox import MessageKind
 from bot.features.base import Feature, renderer
 from bot.features.command import Command
@@ -18,6 +20,7 @@ _COMMANDS = (
     Command(
         "/meeting poll",
         handler=polls_handlers.poll_command,
+        wordings=[Wording("poll, doodle", after=f"{say.CREATE}, start")],
         use_case=poll_commands.open_poll,
         help="start a poll to find a date",
         button="Start a poll",

@@ -3,6 +3,8 @@
 from collections.abc import Callable
 from functools import partial
 
+from bot.domain.common import command_words as say
+from bot.domain.common.command_words import Takes, Wording
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import Permission
 from bot.domain.practices import Practice, Review, remarks_of
@@ -38,6 +40,7 @@ from handlers.practices import (
     themes as theme_handlers,
 )
 from storage.common.database import Database
+from templates.common import buttons
 from templates.common.messages import Post
 from templates.practices import cards, follow_ups, notifications
 from templates.practices import corrections as correction_views
@@ -70,6 +73,10 @@ _COMMANDS = (
     Command(
         "/practice",
         handler=short_form_handlers.new_command,
+        wordings=[
+            Wording(f"{say.CREATE}, submit, share, propose, paste", r"(?!#?\d+$)"),
+            Wording("form", say.END),
+        ],
         aliases=("new",),
         anybody=True,
         fallback=short_form_handlers.free_text_command,
@@ -89,6 +96,15 @@ _COMMANDS = (
     Command(
         "/practice list",
         handler=query_handlers.list_command,
+        wordings=[
+            Wording(
+                f"{say.LIST}, {say.SHOW}, status", say.END, after=f"{say.SHOW}, list"
+            ),
+            Wording(
+                "",
+                r"(?:theme|country|cluster|status):\S|(?:accepted|approved|rejected)$",
+            ),
+        ],
         use_case=practices.filter_practices,
         help="list the group's practices",
         rank=2,
@@ -104,6 +120,8 @@ _COMMANDS = (
     Command(
         "/practice mine",
         handler=query_handlers.mine_command,
+        takes=Takes.NOTHING,
+        wordings=[Wording(f"{say.MINE}, drafts", say.END, after=say.SHOW)],
         use_case=practices.list_own,
         help="list your practices, or continue a draft",
         rank=5,
@@ -122,6 +140,8 @@ _COMMANDS = (
         "/practice edit",
         "P-7",
         handler=long_form_handlers.edit_command,
+        takes=Takes.NUMBER_AND_TEXT,
+        wordings=[Wording(say.CHANGE)],
         use_case=practices.edit,
         needs=Permission.SUBMIT_PRACTICE,
         help="edit your practice; editing an accepted one creates a new version",
@@ -132,6 +152,7 @@ _COMMANDS = (
         "/practice compare",
         "P-7",
         handler=query_handlers.compare_command,
+        takes=Takes.NUMBER_AND_TEXT,
         use_case=practices.compare,
         help="see what has changed since the previous version",
         intents=(
@@ -142,6 +163,8 @@ _COMMANDS = (
         "/practice withdraw",
         "P-7",
         handler=decision_handlers.withdraw_command,
+        takes=Takes.NUMBER,
+        wordings=[Wording(say.REMOVE)],
         use_case=practices.withdraw,
         needs=Permission.SUBMIT_PRACTICE,
         help="withdraw your practice",
@@ -152,6 +175,11 @@ _COMMANDS = (
         "/practice accept",
         "P-7 good",
         handler=decision_handlers.accept_command,
+        takes=Takes.NUMBER_AND_TEXT,
+        wordings=[
+            Wording("accept paper, accept white paper", say.END),
+            Wording("accept, approve"),
+        ],
         use_case=practices.accept,
         help="accept it without a review as `good`, `promising` or `lessons`",
         intents=(
@@ -165,6 +193,8 @@ _COMMANDS = (
         "/practice reject",
         "P-7",
         handler=decision_handlers.reject_command,
+        takes=Takes.NUMBER_AND_TEXT,
+        wordings=[Wording("reject, decline")],
         use_case=practices.reject,
         help="reject it and give a reason",
         intents=(
@@ -178,6 +208,8 @@ _COMMANDS = (
         "/practice reopen",
         "P-7",
         handler=decision_handlers.reopen_command,
+        takes=Takes.NUMBER,
+        wordings=[Wording("restore, undo", say.COMMENT)],
         use_case=practices.reopen,
         needs=Permission.SUBMIT_PRACTICE,
         help=("undo the last decision on it, or restore a practice that you withdrew"),
@@ -206,6 +238,7 @@ _COMMANDS = (
     Command(
         "/practice suggest",
         handler=query_handlers.suggest_command,
+        takes=Takes.NOTHING,
         use_case=practices.suggest,
         help=(
             "suggest a practice of the month: the accepted one that has waited "
@@ -217,6 +250,7 @@ _COMMANDS = (
         "/practice export",
         "csv",
         handler=query_handlers.export_command,
+        wordings=[Wording(say.EXPORT, r"(?:to |as )?\w*$")],
         use_case=practices.export,
         help=(
             "download practices as `csv`, `json` or `md`; takes the same filters "
@@ -229,13 +263,31 @@ _COMMANDS = (
     Command(
         "/practice import",
         handler=import_handlers.import_command,
+        takes=Takes.NOTHING,
+        wordings=[
+            Wording(say.IMPORT, r"(?:\S++ ?){,4}$"),
+            Wording("template, file, document", say.END, after=say.CREATE),
+        ],
         use_case=practice_import_service.import_form,
         help="upload a form filled in by someone without Slack",
         intents=(IntentSpec(Effect.CHANGES, "Import a completed practice form"),),
     ),
     Command(
+        "/practice",
+        takes=Takes.NOTHING,
+        wordings=[
+            Wording(
+                "ask, request, remind",
+                "$|(?:from )?(?:all|every|members|<@)",
+                request=buttons.COMMANDS[buttons.ASK_FOR_PRACTICES],
+            )
+        ],
+    ),
+    Command(
         "/practice themes",
         handler=theme_handlers.themes_command,
+        takes=Takes.NUMBER,
+        wordings=[Wording("tag, theme")],
         use_case=theme_service.assign,
         help="set the themes of all accepted practices; add P-7 for just one",
         intents=(
@@ -254,6 +306,10 @@ _COMMANDS = (
         "/practice picture",
         "P-7",
         handler=images_handlers.picture_command,
+        takes=Takes.NUMBER,
+        wordings=[
+            Wording("image, photo, picture", after=f"{say.CREATE}, {say.IMPORT}")
+        ],
         use_case=image_service.save,
         needs=Permission.SUBMIT_PRACTICE,
         help="add an image to your practice",

@@ -2,6 +2,7 @@
 
 from functools import partial
 
+from bot.domain.common.command_words import Takes
 from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Permission
 from bot.features.base import Feature, renderer
@@ -61,6 +62,7 @@ _COMMANDS = (
     Command(
         "/whitepaper recommendations",
         handler=recommendations_handlers.recommendations_command,
+        takes=Takes.NOTHING,
         use_case=recommendation_commands.list_recommendations,
         help="list open, adopted and rejected recommendations",
         button="Recommendations",

@@ -3,7 +3,9 @@
 from collections.abc import Callable
 from functools import partial
 
+from bot.domain.common import command_words as say
 from bot.domain.common.clock import Clock
+from bot.domain.common.command_words import Takes, Wording
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.group.models import Sig
 from bot.domain.meetings import Meeting
@@ -70,10 +72,13 @@ def _extend_series(db: Database, clock: Clock, sig: Sig) -> None:
         creation.top_up(session, sig.id, clock())
 
 
+# "add EHDS to the agenda" and "add @Anna" are not about a new meeting.
+_NO_OTHER_SUBJECT = r"(?!<@|.*\b(?:agenda(?!:)|calendar|guest|notes?|to meeting)\b)"
 _COMMANDS = (
     Command(
         "/meeting next",
         handler=meetings_handlers.show_command,
+        takes=Takes.NUMBER,
         use_case=meeting_queries.show,
         help="show the next meeting",
         rank=1,
@@ -83,6 +88,12 @@ _COMMANDS = (
     Command(
         "/meeting agenda",
         handler=agendas_handlers.agenda_command,
+        takes=Takes.NUMBER_AND_TOPIC,
+        wordings=[
+            Wording("agenda, agenda item, topic", after=f"{say.CREATE}, {say.CHANGE}"),
+            Wording("agenda add, agenda add item, agenda add topic, agenda propose"),
+            Wording("agenda show, agenda list, agenda edit", say.END),
+        ],
         use_case=agendas.get_agenda,
         help="show the next meeting's agenda",
         rank=3,
@@ -95,6 +106,11 @@ _COMMANDS = (
     Command(
         "/meeting schedule",
         handler=meetings_handlers.schedule_command,
+        wordings=[
+            Wording(
+                f"{say.CREATE}, book, plan, set up, setup, organise", _NO_OTHER_SUBJECT
+            )
+        ],
         use_case=creation.schedule,
         help="schedule a meeting or a series",
         rank=4,
@@ -110,6 +126,16 @@ _COMMANDS = (
     Command(
         "/meeting list",
         handler=meetings_handlers.list_command,
+        wordings=[
+            Wording(f"{say.LIST}, upcoming", say.END, after="list, show"),
+            Wording(
+                "past, last, previous, history",
+                say.END,
+                after="list, show",
+                adds="past",
+            ),
+            Wording("cancelled", say.END, after="show", adds="cancelled"),
+        ],
         use_case=meeting_queries.list_meetings,
         help="list upcoming meetings; add `past` or `cancelled` for the others",
         rank=5,
@@ -134,6 +160,14 @@ _COMMANDS = (
         "/meeting show",
         "M-4",
         handler=meetings_handlers.show_command,
+        takes=Takes.NUMBER,
+        wordings=[
+            Wording("", say.END),
+            Wording(f"{say.SHOW}, status"),
+            Wording(
+                "invite, add", "<@", note="All members are invited to every meeting."
+            ),
+        ],
         use_case=meeting_queries.show,
         help="show its details",
         rank=6,
@@ -144,6 +178,13 @@ _COMMANDS = (
         "/meeting move",
         "M-4",
         handler=meetings_handlers.move_command,
+        takes=Takes.NUMBER_AND_TEXT,
+        wordings=[
+            Wording(say.POSTPONE, say.BY_PERIOD, request="postpone meeting {}"),
+            Wording("location", after=say.CHANGE, adds="location"),
+            Wording("rename", adds="title"),
+            Wording(f"{say.CHANGE}, {say.POSTPONE}"),
+        ],
         aliases=("change",),
         use_case=scheduling_commands.reschedule,
         help="reschedule a meeting, or the rest of its series",
@@ -158,9 +199,19 @@ _COMMANDS = (
         check=meeting_checks.check_editable,
     ),
     Command(
+        "/meeting reminders",
+        handler=meetings_handlers.reminders_command,
+        takes=Takes.NUMBER_AND_TOPIC,
+        wordings=[
+            Wording("remind, reminder, reminders", "me |.*before", after=say.CHANGE)
+        ],
+    ),
+    Command(
         "/meeting link",
         "M-4",
         handler=meetings_handlers.link_command,
+        takes=Takes.NUMBER_AND_TEXT,
+        wordings=[Wording("link, zoom link, teams link", after=f"add, {say.CHANGE}")],
         use_case=scheduling_commands.set_link,
         help="set the join link for the whole series",
         intents=(
@@ -176,6 +227,8 @@ _COMMANDS = (
         "/meeting cancel",
         "M-4",
         handler=meetings_handlers.cancel_command,
+        takes=Takes.NUMBER_AND_TEXT,
+        wordings=[Wording(f"{say.REMOVE}, call off")],
         use_case=scheduling_commands.cancel,
         help="cancel a meeting and give a reason",
         intents=(
@@ -189,6 +242,8 @@ _COMMANDS = (
         "/meeting reopen",
         "M-4",
         handler=meetings_handlers.reopen_command,
+        takes=Takes.NUMBER,
+        wordings=[Wording("restore")],
         use_case=scheduling_commands.reopen,
         help="restore a cancelled meeting",
         intents=(IntentSpec(Effect.CHANGES, "Restore {meeting}", arguments="[{M}]"),),

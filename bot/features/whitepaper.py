@@ -2,6 +2,8 @@
 
 from functools import partial
 
+from bot.domain.common import command_words as say
+from bot.domain.common.command_words import Takes, Wording
 from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Permission
 from bot.features.base import Feature, renderer
@@ -35,10 +37,15 @@ from templates.whitepaper.paper_import.messages import decision_message
 from templates.whitepaper.publication_notices import edition_published
 from templates.whitepaper.selection_notices import selection_changed
 
+_FORMAT = r"(?:as |in |to )?(?:pdf|word|docx|html|md|markdown)$"
 _COMMANDS = (
     Command(
         "/whitepaper draft",
         handler=edition_handlers.draft_command,
+        wordings=[
+            Wording(f"{say.PRODUCE}, new, start, update", "$|booklet|slides"),
+            Wording("draft", after=f"{say.PRODUCE}, new, start, update"),
+        ],
         use_case=edition_service.save_edition,
         help="create a draft of the white paper",
         rank=1,
@@ -59,8 +66,19 @@ _COMMANDS = (
         ),
     ),
     Command(
+        "/whitepaper preview",
+        handler=edition_handlers.preview_command,
+        takes=Takes.NOTHING,
+        wordings=[
+            Wording("preview, preview draft", after=f"draft, show, {say.PRODUCE}")
+        ],
+        use_case=edition_service.load_snapshot,
+        help="get the paper as it stands, without saving or posting a draft",
+    ),
+    Command(
         "/whitepaper title",
         handler=edition_handlers.title_command,
+        wordings=[Wording("title, rename", after=say.CHANGE)],
         use_case=outline_service.update_title,
         help="set the paper's title, subtitle, contact and colour",
         rank=2,
@@ -75,6 +93,7 @@ _COMMANDS = (
     Command(
         "/whitepaper check",
         handler=edition_handlers.check_command,
+        takes=Takes.NOTHING,
         use_case=publishing.status,
         help="see what to fix before publishing",
         rank=3,
@@ -83,6 +102,12 @@ _COMMANDS = (
     Command(
         "/whitepaper outline",
         handler=section_handlers.outline_command,
+        takes=Takes.NOTHING,
+        wordings=[
+            Wording("outline, sections, contents, toc", after="draft, list, show"),
+            Wording("add section, add chapter"),
+            Wording("add practice, include, exclude, remove practice"),
+        ],
         use_case=outline_service.outline,
         help="list the sections; reorder or leave out practices and recommendations",
         rank=4,
@@ -93,6 +118,7 @@ _COMMANDS = (
         "/whitepaper edit",
         "introduction",
         handler=section_handlers.edit_command,
+        wordings=[Wording("edit section, edit chapter")],
         aliases=("write",),
         use_case=section_service.section_for_editing,
         check=section_handlers.check_section,
@@ -160,6 +186,8 @@ _COMMANDS = (
     Command(
         "/whitepaper import",
         handler=paper_import_handlers.import_command,
+        takes=Takes.NOTHING,
+        wordings=[Wording(say.IMPORT, after="draft")],
         use_case=paper_imports.preview_import,
         # Its roles are those who may import, plus those who may suggest their edits.
         needs=Permission.WRITE_SECTION,
@@ -169,12 +197,14 @@ _COMMANDS = (
     Command(
         "/whitepaper undo",
         handler=paper_import_handlers.undo_command,
+        takes=Takes.NOTHING,
         use_case=import_undo.recent_imports,
         help="undo an import",
     ),
     Command(
         "/whitepaper conflicts",
         handler=paper_import_handlers.conflicts_command,
+        takes=Takes.NOTHING,
         use_case=paper_imports.list_conflicts,
         help="resolve conflicts where two people edited the same text",
         intents=(IntentSpec(Effect.READS, "Show conflicting edits"),),
@@ -183,6 +213,19 @@ _COMMANDS = (
         "/whitepaper export",
         "pdf",
         handler=edition_handlers.export_command,
+        wordings=[
+            Wording(f", {say.SHOW}", _FORMAT),
+            Wording(
+                f"{say.SHOW}, download, latest", say.END, after=say.SHOW, adds="pdf"
+            ),
+            Wording(
+                "show draft, draft show, view draft, latest draft",
+                say.END,
+                after="show",
+                adds="pdf",
+            ),
+            Wording(say.EXPORT, after="draft"),
+        ],
         use_case=edition_service.get_edition,
         help=(
             "download the paper as `md`, `html`, `pdf`, `docx` or `canvas`; add "
@@ -205,6 +248,7 @@ _COMMANDS = (
     Command(
         "/whitepaper logo",
         handler=images_handlers.logo_command,
+        takes=Takes.NOTHING,
         use_case=image_service.save,
         needs=Permission.DRAFT_WHITEPAPER,
         help="set the logo for these documents",
@@ -213,6 +257,8 @@ _COMMANDS = (
     Command(
         "/whitepaper status",
         handler=edition_handlers.status_command,
+        takes=Takes.NOTHING,
+        wordings=[Wording("status, progress", after="draft")],
         use_case=publishing.status,
         help="see the paper's progress and what's missing",
         button="View status",
@@ -221,6 +267,7 @@ _COMMANDS = (
     Command(
         "/whitepaper coverage",
         handler=edition_handlers.coverage_command,
+        takes=Takes.NOTHING,
         use_case=edition_service.current_document,
         help="see the themes and countries covered, and contributions by cluster",
         intents=(IntentSpec(Effect.READS, "Show what the white paper covers"),),
@@ -235,6 +282,10 @@ _COMMANDS = (
     Command(
         "/whitepaper history",
         handler=edition_handlers.history_command,
+        takes=Takes.NOTHING,
+        wordings=[
+            Wording(f"{say.LIST}, versions, editions, drafts", say.END, after="list")
+        ],
         use_case=edition_service.list_editions,
         help="list all editions",
         button="List editions",
@@ -253,6 +304,8 @@ _COMMANDS = (
     Command(
         "/whitepaper publish",
         handler=publishing_handlers.publish_command,
+        takes=Takes.NOTHING,
+        wordings=[Wording("finalise, finalize, finish")],
         use_case=publishing.prepare_publication,
         help="publish the white paper",
         intents=(IntentSpec(Effect.DESTROYS, "Publish the white paper"),),
@@ -261,6 +314,7 @@ _COMMANDS = (
         "/whitepaper withdraw",
         "1.0",
         handler=edition_handlers.withdraw_command,
+        wordings=[Wording(say.REMOVE, r"[\d.]*$")],
         use_case=publishing.withdraw,
         help="withdraw a published edition and give a reason",
         intents=(

@@ -10,6 +10,7 @@ from typing import Any
 
 from slack_bolt import App, Args, BoltResponse
 
+from bot.domain.common.command_lines import CommandLine, Grammar
 from bot.domain.common.errors import ConvenorError
 from bot.domain.common.files.content import ContentKind, is_content
 from bot.domain.common.permissions import Permission
@@ -30,7 +31,8 @@ from bot.slack.replies import (
     with_origin,
 )
 from templates.common.forms import VALUE
-from templates.common.help import Help
+from templates.common.help import Help, not_used
+from templates.common.messages import paragraph
 
 logger = logging.getLogger(__name__)
 # Gets the text after the sub-command: "P-7" for `/practice show P-7`.
@@ -88,6 +90,7 @@ class SlashCommand:
 
     With ``takes_pasted_text``, a long text goes to that handler whatever its first
     word. ``checks`` has the router's availability checks, by sub-command.
+    ``answer`` gets a request in plain words.
     """
 
     name: str
@@ -97,27 +100,51 @@ class SlashCommand:
     fallback: SubcommandHandler | None = None
     takes_pasted_text: bool = False
     checks: dict[str, Callable[[Any, str, str], None]] = field(default_factory=dict)
+    answer: SubcommandHandler | None = None
+    grammar: Grammar = field(init=False)
+
+    def __post_init__(self) -> None:
+        self.grammar = Grammar(self.name)
 
     def __call__(self, args: Args) -> None:
         """Dispatch the sub-command; reply to an unknown one with help."""
-        text = decode_slack(str(args.body.get("text") or "")).strip()
-        word, rest = _split_first_word(text)
-        help_topic = word.lower() if _asks_help(word, rest) else None
-        if self.fallback and self.takes_pasted_text and _is_pasted(word, text):
-            self.fallback(args, text)
-        elif help_topic in self.subcommands:
-            reply(
-                args,
-                self.help.show(self.name, self.permissions_of(args), word=help_topic),
-            )
-        elif word.lower() in self.subcommands:
-            self.subcommands[word.lower()](args, rest.strip())
-        elif word.lower() in {"", "help"}:
+        typed = str(args.body.get("text") or "").strip()
+        word, rest = _split_first_word(typed)
+        line = self.read(typed)
+        args.context["arguments"] = line.arguments
+        text = decode_slack(line.arguments).strip()
+        if _asks_help(word, rest) and line.subcommand is not None:
+            allowed = self.permissions_of(args)
+            reply(args, self.help.show(self.name, allowed, word=line.subcommand))
+            return
+        # A button may replay a question that the user has confirmed as a task.
+        is_confirmed = line.subcommand is None and "is_replayed" in args.body
+        if self.answer and line.request and not is_confirmed:
+            self.answer(args, line.request)
+        elif line.subcommand in self.subcommands:
+            self.subcommands[line.subcommand](args, text)
+        elif word.lower() in {"", "help", "--help", "?"} and not _is_pasted(word, text):
             reply(args, self.help.short(self.name, self.permissions_of(args)))
         elif self.fallback is not None:
             self.fallback(args, text)
         else:
             reply(args, self.help.unknown(self.name, word))
+        if remark := f"{line.note} {not_used(decode_slack(line.unused))}".strip():
+            reply(args, paragraph(remark))
+
+    def read(self, text: str) -> CommandLine:
+        """Return what a line means."""
+        word, rest = _split_first_word(text)
+        is_registered = word.lower() in self.subcommands
+        line = None if is_registered and not rest else self.grammar.read(text)
+        is_new_record = line and line.subcommand == "" and not is_registered
+        if self.takes_pasted_text and _is_pasted(word, text) and not is_new_record:
+            return CommandLine(None, text)
+        if line:
+            return line
+        if is_registered:
+            return CommandLine(word.lower(), rest)
+        return CommandLine(None, text)
 
 
 @dataclass(frozen=True, slots=True)

@@ -15,7 +15,7 @@ from slack_sdk.models.views import View
 from bot.domain.common.errors import ConvenorError, InvalidInputError, UnconfirmedError
 from bot.domain.common.files.content import ContentKind
 from bot.domain.common.permissions import Permission
-from bot.domain.common.text import clean, decode_slack, digest
+from bot.domain.common.text import MENTION, clean, decode_slack, digest
 from bot.memory import release_if_large
 from bot.services.group import form_drafts
 from bot.services.group.callers import Caller, Origin, require_permission, today
@@ -45,6 +45,7 @@ from templates.common import expandable, forms, pagination
 from templates.common.button_values import MalformedValueError, Parsable, read_number
 from templates.common.files import DeliveryMessages, FileBatch, OutgoingFile
 from templates.common.forms import RecordModalState
+from templates.common.help import not_used
 from templates.common.messages import Post, paragraph
 
 _NO_VIEW = "none"
@@ -83,6 +84,12 @@ class Request:
     def zone(self) -> str | None:
         """The caller's time zone, if known."""
         return self.caller.person.zone
+
+    @property
+    def raw_arguments(self) -> str:
+        """A command's arguments in Slack's markup, which has the ids of mentions."""
+        after_subcommand = str(self.args.body.get("text") or "").partition(" ")[2]
+        return str(self.args.context.get("arguments", after_subcommand))
 
     @property
     def value(self) -> str:
@@ -196,6 +203,11 @@ class Request:
         """Reply privately; ``instead`` replaces the message that was clicked."""
         reply(self.args, post, instead=instead)
 
+    def report_unused(self, text: str) -> None:
+        """Quote the part of a command that was not used, if any."""
+        if text:
+            self.reply(paragraph(not_used(text)))
+
     def open_modal(self, view: View) -> None:
         """Open a modal; an expandable one starts collapsed and offers any draft."""
         open_view(self.args, expandable.collapse(_with_drafts(self, view)))
@@ -301,9 +313,11 @@ class Router:
     def _command_handler(
         self, handler: CommandHandler, *, anybody: bool
     ) -> SubcommandHandler:
-        return lambda args, text: handler(
-            self.request(args, None if anybody else caller(args, self.deps)), text
-        )
+        def run(args: Args, text: str) -> None:
+            request = self.request(args, None if anybody else caller(args, self.deps))
+            handler(request, _with_names(request, text))
+
+        return run
 
     def action(
         self, *action_ids: str, handler: RequestHandler, anybody: bool = False
@@ -457,6 +471,15 @@ class Router:
             f"{expandable.RESTORE}:{callback_id}" for callback_id in callback_ids
         )
         self.action(*restore_ids, handler=restore)
+
+
+def _with_names(request: Request, text: str) -> str:
+    """Name the people whose mentions Slack sent as ids only."""
+    ids = [user for user, name in MENTION.findall(request.raw_arguments) if not name]
+    known = request.deps.names.get(request.args.client, ids, request.deps.clock())
+    for user_id, name in known.names.items():
+        text = text.replace(f"@{user_id}", f"@{name}")
+    return text
 
 
 @contextmanager

@@ -35,7 +35,7 @@ def bind(on: Router) -> None:
     editing.bind(on)
     notes.bind(on)
     rewordings.bind(on)
-    on.listeners.paste_detectors.append(_is_command_with_notes)
+    on.listeners.paste_detectors.append(partial(_is_command_with_notes, on))
     on.action(TEMPLATE, handler=_send_template)
     on.action(MINUTES, handler=_open)
     on.action(
@@ -66,9 +66,14 @@ def _is_notes(text: str) -> bool:
     return "\n" in text or ":" in text or len(text.split()) >= _MIN_NOTES_WORDS
 
 
-def _is_command_with_notes(body: Mapping[str, Any]) -> bool:
-    match = re.match(r"(?is)minutes\s+(.*)", body.get("text") or "")
-    return bool(body.get("command") == "/meeting" and match and _is_notes(match[1]))
+def _is_command_with_notes(on: Router, body: Mapping[str, Any]) -> bool:
+    text = body.get("text") or ""
+    if body.get("command") != "/meeting" or not re.search(
+        "(?i)minutes|notes|summ", text
+    ):
+        return False
+    line = on.listeners.command("/meeting").read(text)
+    return line.subcommand == "minutes" and _is_notes(line.arguments)
 
 
 def minutes_command(request: Request, text: str) -> None:
@@ -80,11 +85,9 @@ def minutes_command(request: Request, text: str) -> None:
     if not _is_notes(text):
         refs = (word for word in text.split() if is_reference(word, RecordKind.MEETING))
         _show(request, next(refs, text))
+        request.report_unused(rest if has_ref else "")
         return
-    # Use the raw text: decoding a mention loses its user id.
-    typed = str(request.args.body.get("text") or "")
-    leading_words = 2 if has_ref else 1  # the sub-command, and the reference
-    raw = typed.split(maxsplit=leading_words)[-1]
+    raw = request.raw_arguments.removeprefix(first if has_ref else "").lstrip()
     held = parse(first, RecordKind.MEETING) if has_ref else None
 
     def read() -> None:

@@ -5,6 +5,7 @@ from dataclasses import replace
 from functools import partial
 from typing import ParamSpec, TypeVar
 
+from bot.domain.common.command_lines import is_question
 from bot.domain.common.errors import (
     NotAllowedError,
     NotFoundError,
@@ -16,6 +17,7 @@ from bot.domain.common.text import MENTION, decode_slack
 from bot.domain.group.models import Sig
 from bot.domain.meetings import Meeting
 from bot.domain.meetings.views import MeetingFilter
+from bot.domain.scheduling.typed_details import read_details
 from bot.intents import catalogue, slots
 from bot.intents.context import ClusterName, Context
 from bot.intents.recognition import (
@@ -33,6 +35,7 @@ from bot.services.overview import home
 from bot.services.polls import commands as poll_commands
 from bot.slack.callers import profile_of
 from bot.slack.router import Request, Router
+from handlers.group.buttons import useful_buttons
 from handlers.group.setup import explain_no_group
 from handlers.imports import uploads
 from handlers.overview import offers
@@ -51,6 +54,11 @@ _FORWARDED_FILES = (
 )
 # Events with these fields are files, edits, deletions or joins, not requests.
 _IGNORED_FIELDS = ("subtype", "edited", "hidden")
+# These intents have a date too, but are not about a new meeting.
+_NOT_SCHEDULING = re.compile(
+    r"/action|/sig (?:ask|pause|recap)"
+    r"|/meeting (?:move|cancel|re|rsvp|poll|minutes|agenda|attendance)"
+)
 _SUBJECTS = {
     "/sig": summary.screen,  # for guests, who may not see who is in the group
     "/meeting": summary.meetings,
@@ -62,6 +70,8 @@ def bind(on: Router) -> None:
     on.listeners.paste_detectors.append(
         lambda body: _is_content(str(body.get("event", {}).get("text") or ""))
     )
+    for command in on.listeners.commands.values():
+        command.answer = lambda args, text: answer(on.request(args), text)
     on.event("app_mention", handler=_on_message)
     on.event("message", handler=_on_direct_message)
     groups = (f"{conversation.IN_GROUP}_{index}" for index in range(_MAX_GROUPS))
@@ -78,10 +88,24 @@ def answer_sentence(command: str, request: Request, text: str) -> None:
     """Answer a sentence after a command; a single word is a mistyped subcommand."""
     first, _, more = text.partition(" ")
     recognition = recognise(text, _catalogue(request))
-    if more and (recognition.intent != catalogue.UNCLEAR or recognition.choices):
+    is_understood = recognition.intent not in {catalogue.UNCLEAR, catalogue.OFF_TOPIC}
+    if command == "/meeting" and _is_new_meeting(request, text, recognition.intent):
+        request.listeners.commands[command].subcommands["schedule"](request.args, text)
+    elif more and (is_understood or recognition.choices):
         answer(request, str(request.args.body["text"]))
     else:
-        request.reply(request.listeners.help.unknown(command, first))
+        useful = useful_buttons(request, command)
+        request.reply(request.listeners.help.unknown(command, first, *useful))
+
+
+def _is_new_meeting(request: Request, text: str, intent: str) -> bool:
+    """Whether a line without a verb, such as "Kick-off 3 May", describes a meeting."""
+    if "?" in text or is_question(text) or _NOT_SCHEDULING.match(intent):
+        return False
+    values = read_details(text, today=request.deps.clock().date(), zone="UTC").values
+    return "day" in values and (
+        "time" in values or values.get("title", "")[:1].isupper()
+    )
 
 
 def _on_message(request: Request) -> None:

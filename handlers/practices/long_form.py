@@ -46,10 +46,11 @@ def bind(on: Router) -> None:
 
 
 def edit_command(request: Request, name: str) -> None:
-    reference = name.removesuffix(" details")
+    reference, _, rest = name.partition(" ")
     open_long_form(
-        request, find_practice(request, reference), details=reference != name
+        request, find_practice(request, reference), details=rest == "details"
     )
+    request.report_unused(rest.removesuffix("details"))
 
 
 class SavedForm(NamedTuple):

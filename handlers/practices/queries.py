@@ -1,10 +1,13 @@
 """Shows, lists, exports and compares practices."""
 
+import re
 from collections.abc import Iterable
 from dataclasses import replace
 
 from slack_sdk.models.views import View
 
+from bot.domain.common.places.countries import COUNTRIES
+from bot.domain.practices import PracticeStatus
 from bot.services import practices
 from bot.slack.router import Request, Router
 from handlers.practices.lookup import find_practice, read_button
@@ -27,7 +30,15 @@ def bind(on: Router) -> None:
 
 
 def list_command(request: Request, filters: str) -> None:
-    request.reply(_list(request, filters))
+    request.reply(_list(request, _with_filter_name(filters)))
+
+
+def _with_filter_name(text: str) -> str:
+    """Complete a filter that is only a status or a country."""
+    value = text.removeprefix("from ").replace("approved", "accepted")
+    if value in tuple(PracticeStatus):
+        return f"status:{value}"
+    return f"country:{value}" if value.title() in COUNTRIES.values() else text
 
 
 def mine_command(request: Request, _: str) -> None:
@@ -59,6 +70,7 @@ def suggest_command(request: Request, _: str) -> None:
 
 
 def export_command(request: Request, text: str) -> None:
+    text = re.sub(r"(?i)^(?:all )?(?:to |as )?", "", text)
     format_name, _, filters = text.partition(" ")
     kind = practice_exports.read_format(format_name)
     sig = request.caller.sig

@@ -34,6 +34,7 @@ from bot.services.group.members.onboarding import JoinResult
 from bot.slack.callers import NewcomerError, newcomer_origin
 from bot.slack.replies import AnyView
 from bot.slack.router import Request, Router, autosave
+from handlers.group.buttons import useful_buttons
 from handlers.group.form_drafts import update_open_form, update_requirements
 from handlers.practices import long_form as long_form_handlers
 from handlers.practices.lookup import COMMAND, read_button
@@ -66,7 +67,8 @@ def free_text_command(request: Request, text: str) -> None:
         request.redispatch({"command": COMMAND, "text": f"show {text}"})
     else:
         closest = request.listeners.help.nearest(COMMAND, text.partition(" ")[0])
-        request.reply(practice_lists.share_or_search(text, closest))
+        more = useful_buttons(request, COMMAND)
+        request.reply(practice_lists.share_or_search(text, closest, *more))
 
 
 def new_command(request: Request, text: str) -> None:

@@ -5,25 +5,27 @@ from dataclasses import replace
 
 from slack_sdk.models.views import View
 
-from bot.domain.common.dates.times import day_and_time
+from bot.domain.common.errors import UnavailableError
 from bot.domain.common.form_input import FormValues
 from bot.domain.common.references import RecordKind, label
 from bot.domain.meetings.views import MeetingFilter
+from bot.domain.scheduling.agendas import split_reference
 from bot.domain.scheduling.planning import (
     REASON_LIMIT,
     SeriesScope,
     meeting_form_values,
-    prefill_schedule,
     recurrence_form_values,
 )
+from bot.domain.scheduling.typed_details import read_details, read_lead_times
 from bot.domain.scheduling.views import MeetingChange, SeenVersions
 from bot.services.actions import queries as action_queries
 from bot.services.meetings import queries as meeting_queries
 from bot.services.scheduling import commands as scheduling_commands
 from bot.services.scheduling import creation
 from bot.services.scheduling import series as series_service
+from bot.slack.replies import open_view
 from bot.slack.router import CommandHandler, Request, RequestHandler, Router
-from handlers.group.buttons import group_button
+from handlers.group.buttons import group_button, useful_buttons
 from templates.actions.cards import with_actions
 from templates.common.messages import Post
 from templates.meetings import cards as meeting_cards
@@ -33,6 +35,7 @@ from templates.scheduling import previews
 from templates.scheduling.modals import MeetingModalState
 
 COMMAND = "/meeting"
+_NO_SERIES = "{} has the standard reminders. You can only change those of a series."
 _FILTERS = {
     "": MeetingFilter.COMING,
     **{period.value: period for period in MeetingFilter},
@@ -90,7 +93,8 @@ def list_command(request: Request, rest: str) -> None:
     if rest.lower() in _FILTERS:
         request.reply(_listing(request, _FILTERS[rest.lower()]))
     else:
-        request.reply(request.listeners.help.unknown(COMMAND, f"list {rest}"))
+        useful = useful_buttons(request, COMMAND)
+        request.reply(request.listeners.help.unknown(COMMAND, f"list {rest}", *useful))
 
 
 def _turn_page(request: Request) -> None:
@@ -117,10 +121,12 @@ def schedule_command(request: Request, text: str) -> None:
     nonce = request.new_modal_state().nonce
     day = request.today
     zone = str(defaults["zone"])
-    values = {**defaults, **prefill_schedule(text, today=day, zone=zone)}
+    details = read_details(text, today=day, zone=zone)
+    values = {**defaults, **details.values}
     request.open_modal(
         scheduling_modals.schedule_modal(
-            MeetingModalState(sig_id=request.caller.sig.id, nonce=nonce, typed=values)
+            MeetingModalState(sig_id=request.caller.sig.id, nonce=nonce, typed=values),
+            details,
         )
     )
 
@@ -139,18 +145,43 @@ def _submit_schedule(request: Request) -> Post:
 
 
 def move_command(request: Request, text: str) -> None:
-    name, _, when = f" {text}".partition(" to ")
+    name, when = _split_name(text, "to")
     editable = request.read(scheduling_commands.editable, text=name.strip())
     day = request.today
     near = editable.meeting.starts_local.date()
-    requested = day_and_time(when, today=day, near=near, zone=editable.meeting.zone)
+    details = read_details(when, today=day, near=near, zone=editable.meeting.zone)
     state = replace(
         _form_state(request, editable),
-        typed={**meeting_form_values(editable.meeting), **requested},
+        typed={**meeting_form_values(editable.meeting), **details.values},
     )
     request.open_modal(
-        scheduling_modals.edit_modal(state, editable, reader=request.zone)
+        scheduling_modals.edit_modal(state, editable, details, reader=request.zone)
     )
+
+
+def _split_name(text: str, joiner: str) -> tuple[str, str]:
+    """Split off the meeting's number; the next meeting needs none before the joiner."""
+    name, rest = split_reference(text)
+    if not name:
+        name, _, rest = f" {text}".partition(f" {joiner} ")
+    return name, rest.removeprefix(f"{joiner} ").lstrip(",: ")
+
+
+def reminders_command(request: Request, text: str) -> None:
+    """Open the form of a meeting's series, with the reminders that were typed."""
+    name, when = split_reference(text)
+    editable = request.read(scheduling_commands.editable, text=name)
+    if editable.series is None:
+        raise UnavailableError(_NO_SERIES.format(editable.meeting.ref))
+    values = meeting_form_values(editable.meeting)
+    values |= recurrence_form_values(editable.series)
+    lead_times = read_lead_times(when)
+    values["reminders"] = lead_times or values["reminders"]
+    state = _form_state(request, editable)
+    state = replace(state, scope=SeriesScope.FOLLOWING, typed=values)
+    # Not collapsed, which would hide the reminders.
+    open_view(request.args, scheduling_modals.series_modal(state))
+    request.report_unused("" if lead_times else when)
 
 
 def _submit_edit(request: Request) -> Post | View:
@@ -210,6 +241,7 @@ def _submit_recurrence(request: Request) -> Post | View:
 def link_command(request: Request, text: str) -> None:
     """Save the join link given after the command, or ask for one."""
     name, scheme, rest = text.partition("https://")
+    name = name.removesuffix("to ")
     editable = request.read(scheduling_commands.editable, text=name.strip())
     if scheme:
         request.reply(
@@ -235,7 +267,7 @@ def _save_link(request: Request, number: int, values: FormValues) -> Post:
 
 
 def cancel_command(request: Request, text: str) -> None:
-    name, _, reason = f" {text}".partition(" because ")
+    name, reason = _split_name(text, "because")
     editable = request.read(scheduling_commands.editable, text=name.strip())
     state = replace(
         _form_state(request, editable), typed={"reason": reason[:REASON_LIMIT]}

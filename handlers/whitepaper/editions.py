@@ -16,6 +16,7 @@ from bot.domain.whitepaper.editions import (
     names_version,
     parse_export_request,
     parse_publication,
+    unused_in_publication,
 )
 from bot.domain.whitepaper.outline import PAPER_TITLE_LIMIT
 from bot.services import inbox
@@ -31,7 +32,7 @@ from bot.slack.files import FileUpload
 from bot.slack.router import Request, Router
 from handlers.whitepaper.building import build, run_in_channel, upload_publication
 from templates import inbox as inbox_views
-from templates.common.files import UploadOutcome
+from templates.common.files import OutgoingFile, UploadOutcome
 from templates.common.messages import Post, paragraph
 from templates.whitepaper import checks, coverage, editions
 from templates.whitepaper import drafts as draft_views
@@ -39,6 +40,7 @@ from templates.whitepaper.documents.canvas import canvas_text
 from templates.whitepaper.documents.export import (
     export,
     pdf_and_word,
+    reading_format,
 )
 from templates.whitepaper.documents.graphics import figures
 
@@ -61,6 +63,8 @@ def draft_command(request: Request, text: str) -> None:
     kind, numbers = parse_publication(text)
     if names_version(text):
         request.reply(draft_views.version_ignored())
+    else:
+        request.report_unused(unused_in_publication(text))
 
     def post_excerpt(uploader: FileUpload) -> None:
         from templates.whitepaper.documents import publications  # noqa: PLC0415 - not at the start
@@ -107,7 +111,7 @@ def _check(request: Request, *, limit: int = checks.FULL_REPORT) -> None:
 def title_command(request: Request, title: str) -> None:
     request.require(Permission.OUTLINE_WHITEPAPER)
     paper = request.read(edition_service.current_document)
-    paper = replace(paper, title=title[:PAPER_TITLE_LIMIT] or paper.title)
+    paper = replace(paper, title=title.strip('"“”')[:PAPER_TITLE_LIMIT] or paper.title)
     request.open_modal(checks.title_form(request.new_modal_state(), paper))
 
 
@@ -133,6 +137,19 @@ def _withdraw(request: Request) -> Post:
 
 def history_command(request: Request, _: str) -> None:
     request.reply(editions.history(request.read(edition_service.list_editions)))
+
+
+def preview_command(request: Request, _: str) -> None:
+    """Send the paper by DM, for reading only: no edition is saved."""
+    snapshot, as_of = request.read(edition_service.load_snapshot)
+
+    def make() -> list[OutgoingFile]:
+        draft = build(request, snapshot, as_of)
+        form = reading_format()
+        content = export(draft.edition, form, pictures=draft.pictures).content
+        return [OutgoingFile(name=f"preview.{form}", title="Preview", content=content)]
+
+    request.send_files(make, editions.PREVIEW_PROGRESS)
 
 
 def status_command(request: Request, _: str) -> None:

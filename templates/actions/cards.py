@@ -243,6 +243,8 @@ def _scope(action_list: ActionList) -> str:
     scope = ""
     if filters.meeting is not None:
         scope += f" from {label(RecordKind.MEETING, filters.meeting)}"
+    if filters.user_id:
+        scope += f" for <@{filters.user_id}>"
     if action_list.cluster:
         scope += f" for {mrkdwn(truncate(action_list.cluster, _NAME))}"
     return scope

@@ -132,22 +132,23 @@ def block(details: ActionDetails) -> View:
     return _modal(BLOCK, details.view, reason, title="Mark as blocked", submit="Save")
 
 
-def cancel(details: ActionDetails) -> View:
+def cancel(details: ActionDetails, typed: str = "") -> View:
     """Ask why the action is being cancelled."""
     reason = _reason(
         "Why is it no longer needed?",
         "Everyone working on it and the person who created it will see this.",
+        typed[:MAX_REASON_LENGTH],
     )
     return _modal(
         CANCEL, details.view, reason, title="Cancel action", submit="Cancel action"
     )
 
 
-def _reason(label: str, hint: str) -> InputBlock:
+def _reason(label: str, hint: str, value: str = "") -> InputBlock:
     return forms.text(
         "reason",
         label,
-        None,
+        value or None,
         limit=MAX_REASON_LENGTH,
         lines=True,
         required=True,

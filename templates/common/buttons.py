@@ -8,8 +8,9 @@ from slack_sdk.models.blocks import ButtonElement
 from bot.domain.common.permissions import Role
 from templates.common import messages
 from templates.common.button_values import read_number, read_text
-from templates.common.help import Help
+from templates.common.help import Help, HelpLine
 
+Button = ButtonElement
 GROUP = "home_group"
 BEFORE = "home_before"
 AFTER = "home_after"
@@ -95,6 +96,14 @@ def for_next_steps(
     return [
         button(label, action_id, sig_id, argument=command)
         for (label, command), action_id in zip(steps, INTENT_ACTIONS, strict=False)
+    ]
+
+
+def for_help_lines(lines: Iterable[HelpLine], sig_id: int) -> list[ButtonElement]:
+    """Return buttons that run the first three of these commands."""
+    return [
+        button(line.button, action_id, sig_id, argument=line.example)
+        for line, action_id in zip(lines, (*INTENT_ACTIONS, OPEN), strict=False)
     ]
 
 

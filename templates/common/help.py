@@ -4,10 +4,12 @@ import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import NamedTuple
 
+from slack_sdk.models.blocks import ButtonElement
+
 from bot.domain.common.comparing.diff import suggestions
 from bot.domain.common.permissions import TABLE, Permission, Role
 from templates.common.messages import Post, blocks_of, button, pack_lines, paragraph
-from templates.common.text import mrkdwn
+from templates.common.text import mrkdwn, truncate
 
 ALL = "help_all"
 _SHORT_LENGTH = 5
@@ -45,6 +47,11 @@ def with_roles(description: str, permission: Permission | None) -> str:
         return description
     names = [name for role, name in _ROLE_NAMES.items() if role in permission.roles]
     return f"{description} ({', '.join(names)})"
+
+
+def not_used(text: str) -> str:
+    """Quote the part of a command that had no effect, if any."""
+    return f"I haven't used “{mrkdwn(truncate(text, 300))}”." if text else ""
 
 
 class Help:
@@ -111,18 +118,26 @@ class Help:
             texts.append(f"_For other roles: `{'`, `'.join(others)}`._")
         return Post(text="\n".join(texts), blocks=blocks_of(pack_lines(texts)))
 
+    def most_useful(self, command: str, role: Role) -> list[HelpLine]:
+        """Return the lines for a role that a button can run without arguments."""
+        allowed = [permission for permission in TABLE if role in permission.roles]
+        lines = self._allowed_lines(command, allowed)
+        lines = [line for line in lines if line.button and line.example.count(" ") == 1]
+        # The chair is more likely to schedule a meeting than to read its agenda.
+        return sorted(lines, key=lambda ln: (ln.rank == UNRANKED, ln.needs in _GENERAL))
+
     def nearest(self, command: str, word: str) -> str | None:
         """Return the subcommand that is closest to a mistyped word."""
         words = self.subcommands(command)
         return next(iter(suggestions(word.lower(), words, min_share=0.6)), None)
 
-    def unknown(self, command: str, word: str) -> Post:
+    def unknown(self, command: str, word: str, *buttons: ButtonElement) -> Post:
         """Reply to an unknown subcommand with the closest one and how to get help."""
         text = f"I don't recognise `{command} {mrkdwn(word[:40])}`."
         if closest := self.nearest(command, word):
             text += f" Did you mean `{command} {closest}`?"
         text += f"\n`{command} help` lists the commands, with examples."
-        return paragraph(text)
+        return paragraph(text, *buttons)
 
     def _allowed_lines(
         self, command: str, allowed: Collection[Permission] | None

@@ -87,7 +87,7 @@ class ExportFormat(LabelledEnum):
     MARKDOWN = "md", "Markdown"
 
 
-_FORMATS = {"markdown": ExportFormat.MARKDOWN} | {
+_FORMATS = {"markdown": ExportFormat.MARKDOWN, "excel": ExportFormat.CSV} | {
     str(kind): kind for kind in ExportFormat
 }
 

@@ -129,7 +129,7 @@ def _title(practice: Practice) -> str:
     return truncate(title, _TITLE_LIMIT) or "_Untitled_"
 
 
-def share_or_search(raw_text: str, closest: str | None = None) -> Post:
+def share_or_search(raw_text: str, closest: str | None = None, *more: Any) -> Post:
     """Ask whether free text is the title of a new practice or a search.
 
     ``closest`` is the subcommand that its first word resembles, if any.
@@ -144,7 +144,7 @@ def share_or_search(raw_text: str, closest: str | None = None) -> Post:
     if is_query(raw_text):
         value = _encode_text(normalise_line(raw_text))
         elements.append(button("Search", SEARCH, value))
-    return paragraph(text, *elements)
+    return paragraph(text, *elements, *more)
 
 
 def read_initial_content(value: str) -> PracticeContent:

@@ -1,7 +1,9 @@
 """Modals to schedule, edit and cancel meetings and series."""
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
+from datetime import date
 from typing import Any
 
 from slack_sdk.models.blocks import Block
@@ -17,9 +19,11 @@ from bot.domain.meetings.recurrence import OnHoliday, Series
 from bot.domain.meetings.reminders import DEFAULT_LEAD_TIMES
 from bot.domain.scheduling import planning
 from bot.domain.scheduling.planning import Repeats, SeriesScope
+from bot.domain.scheduling.typed_details import TypedDetails
 from bot.domain.scheduling.views import MeetingChange, SeenVersions
 from templates.common import forms
 from templates.common.expandable import ExpandableModal
+from templates.common.help import not_used
 from templates.common.words import MONTHS
 from templates.group.modals import zone
 from templates.meetings import cards as meeting_cards
@@ -89,9 +93,11 @@ def read(view: Mapping[str, Any]) -> MeetingModalState:
     )
 
 
-def schedule_modal(state: MeetingModalState) -> View:
+def schedule_modal(
+    state: MeetingModalState, details: TypedDetails | None = None
+) -> View:
     """Return the form for a new meeting or series."""
-    inputs = (_details(state.typed), _recurrence_inputs(state.typed))
+    inputs = (_remarks(details), _details(state.typed), _recurrence_inputs(state.typed))
     title = "Schedule a meeting"
     view = forms.modal(SCHEDULE, state.meta(), inputs, title=title, submit="Preview")
     return ExpandableModal(view, Meeting, Series)
@@ -111,13 +117,18 @@ def series_modal(state: MeetingModalState) -> View:
 
 
 def edit_modal(
-    state: MeetingModalState, change: MeetingChange, *, reader: str | None = None
+    state: MeetingModalState,
+    change: MeetingChange,
+    details: TypedDetails | None = None,
+    *,
+    reader: str | None = None,
 ) -> View:
     """Return the modal for editing a meeting, which can lead on to its series.
 
     After a conflicting edit, the other person's change is shown at the top.
     """
     blocks = (
+        _remarks(details),
         _conflict_warning(change, reader),
         _scope(state, change, [*SeriesScope]),
         _details(state.typed),
@@ -159,6 +170,28 @@ def link_modal(state: MeetingModalState, meeting: Meeting) -> View:
         required=True,
     )
     return forms.modal(LINK, state.meta(), url, title=f"Join link for {meeting.ref}")
+
+
+def _remarks(details: TypedDetails | None) -> str:
+    """Point out an unclear date, and what the form has no place for."""
+    remarks = []
+    if details and details.possible_days[1:]:
+        days = " or ".join(map(meeting_formatting.day, details.possible_days))
+        remarks.append(f"Please check the date: it could be {days}.")
+    if details and details.unused:
+        remarks.append(not_used(details.unused))
+    return " ".join(remarks)
+
+
+def _repeat_labels(first_day: str) -> dict[str, str]:
+    """Name the rules for the first date; as examples, since it can still be changed."""
+    labels = _labels(Repeats)
+    with suppress(ValueError):
+        day = date.fromisoformat(first_day)
+        nth = ("first", "second", "third", "fourth", "fifth")[(day.day - 1) // 7]
+        labels[Repeats.WEEKDAY] = f"Monthly by weekday (e.g. {nth} {day:%A})"
+        labels[Repeats.LAST_WEEKDAY] = f"Monthly by last weekday (e.g. last {day:%A})"
+    return labels
 
 
 def _conflict_warning(change: MeetingChange, reader: str | None) -> str:
@@ -258,7 +291,7 @@ def _recurrence_inputs(values: FormValues) -> list[Block]:
         forms.menu(
             "repeats",
             "Repeats",
-            _labels(Repeats),
+            _repeat_labels(value_of("day")),
             repeats,
             hint=_REPEATS,
             required=True,

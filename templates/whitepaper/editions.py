@@ -35,6 +35,13 @@ _STATE_LABELS = {
     EditionState.PUBLISHED: "*published*",
     EditionState.WITHDRAWN: "withdrawn",
 }
+PREVIEW_PROGRESS = DeliveryMessages(
+    started="I'll send you the preview in a direct message.",
+    progress="Creating the preview…",
+    done="Here's the preview. Nothing has been posted in the channel.",
+    refused="I'm not allowed to upload files here, so I can't send the preview.",
+    uncertain="Slack didn't confirm the upload. If it's missing, please try again.",
+)
 
 
 def history(editions: Sequence[Edition], *, offset: int = 0) -> Post:

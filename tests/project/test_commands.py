@@ -1,10 +1,12 @@
 """Everything about a command follows from its declaration."""
 
 import ast
+import inspect
 import re
 
 import pytest
 
+from bot.domain.common.command_words import Takes
 from bot.domain.common.permissions import Role
 from bot.features.registry import DECLARED_COMMANDS, HELP
 
@@ -33,6 +35,12 @@ def test_help_names_every_role_that_may_use_a_command():
 def test_command_that_needs_a_permission_declares_its_use_case():
     """Otherwise test_declared_use_cases.py would not run it."""
     assert [c.words for c in DECLARED_COMMANDS if c.needs and not c.use_case] == []
+
+
+def test_command_that_takes_nothing_has_a_handler_that_reads_nothing():
+    for command in DECLARED_COMMANDS:
+        if command.handler and command.takes is Takes.NOTHING:
+            assert "_" in inspect.signature(command.handler).parameters, command.words
 
 
 def table_key(use_case):

@@ -12,6 +12,15 @@ _COMMANDS = """\
 # Slack commands
 
 In Slack, add `help` to a command to see what [your role](roles.md) can use.
+
+- Everyday words work too, such as `add`, `view`, `edit`, `complete` and `generate`.
+  `delete` asks before it withdraws or cancels anything.
+- A number needs no letter, and may come first: `/action 3 done`. On its own, it shows
+  the record.
+- A filter needs no `list`: `/action overdue`, `/action for @Anna`.
+- `/meeting schedule` fills in the form from details in any order:
+  `Board first Tuesday of every month 10:00 CET 45 min`, and a link.
+- `/meeting reminders 1 day before` opens the series with those reminders.
 """
 _ROLES = """\
 # Roles and permissions

@@ -2,12 +2,14 @@
 
 import re
 from collections.abc import Callable, Collection, Mapping, Sequence
+from datetime import date
 from functools import cache, partial
 from typing import Any
 
 from slack_sdk.models.blocks import ButtonElement
 
 from bot.domain.common.permissions import Role
+from bot.domain.scheduling.typed_details import read_details
 from bot.features import registry
 from bot.features.base import Feature
 from bot.features.command import Command
@@ -96,3 +98,7 @@ def next_steps(message: str, *, sig_id: int, role: Role) -> list[ButtonElement]:
     unquoted = re.sub("“.*”", "", message, flags=re.DOTALL)
     commands = dict.fromkeys(_RECOMMENDED.findall(unquoted))
     return buttons.for_next_steps(commands, registry.HELP, sig_id=sig_id, role=role)
+
+
+def prefill_schedule(text: str, *, today: date, zone: str) -> dict[str, str]:
+    return read_details(text, today=today, zone=zone).values

@@ -51,6 +51,15 @@ _MYSELF = re.compile(
     r"(?:for )?(?:me(?::| to)|I(?:['\u2019]ll| will| must| should| (?:have|need) to)) ",
     re.IGNORECASE,
 )
+# "Draft the survey @Anna", but neither "Call @Anna" nor "Discuss it with @Anna".
+_LATE_OWNER = re.compile(
+    r"(?P<task>[^<]+?)[ ,-]{1,3}(?:owner:? |assign(?:ed)? to )?(?P<owner><@[^>]*>)"
+    r"(?P<due>,? (?:by|due|deadline|next|tomorrow|\w+day|\d)[^<]*)?"
+)
+_BEFORE_OBJECT = re.compile(
+    r"(?i)^\S+$|^(?:I|me|@?\S+ to)\b|^\S+:|^@|\b(?:to|with|from|for|of|on|about|and|cc"
+    r"|ask|call|contact|email|inform|invite|meet|remind|tell|thank)$"
+)
 _REF = re.compile(r"A-[0-9]{1,9}", re.IGNORECASE)
 # Subcommands that are also verbs. As subcommands they are followed by a reference.
 VERBS = ("start", "take", "block", "unblock", "cancel", "link", "assign", "show")
@@ -175,6 +184,14 @@ def starts_task(word: str, rest: str) -> bool:
         return is_clause or (first.casefold() in _ARTICLES and bool(more))
     is_name = any(char.isdigit() for char in first)
     return word in VERBS and bool(more.strip()) and not is_name
+
+
+def with_owner_first(line: str) -> str:
+    """Move an owner who is mentioned after the task to the front."""
+    late = _LATE_OWNER.fullmatch(line)
+    if not late or _BEFORE_OBJECT.search(late["task"]):
+        return re.sub(r"^@?me (?!to )", "me: ", line)
+    return f"{late['owner']} {late['task']}{late['due'] or ''}"
 
 
 def is_action_reference(line: str) -> bool:

@@ -8,11 +8,26 @@ from enum import StrEnum
 from bot.domain.actions.models import ActionItem, ActionStatus, ActionView
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.references import RecordKind, is_reference, label, parse
+from bot.domain.common.text import MENTION, decode_slack
 from bot.domain.meetings import Meeting
 
 _UNKNOWN = (
     "I don't recognise “{}” as a filter. Use open, overdue or all, optionally "
-    "followed by a meeting or a cluster. For example: /action list all meeting M-4"
+    "followed by an @name, a meeting or a cluster. For example: "
+    "/action list all meeting M-4"
+)
+_SYNONYMS = {
+    "late": "overdue",
+    **dict.fromkeys(("pending", "outstanding"), "open"),
+    **dict.fromkeys(("done", "completed", "closed"), "all"),
+    **dict.fromkeys(("my", "me"), "mine"),
+}
+_FILLERS = ("for", "from", "of", "to", "assigned", "actions", "items", "tasks", "list")
+_FILTER_WORDS = "|".join(("open|overdue|all|mine", *_SYNONYMS, *_FILLERS))
+# A pattern for a line that has nothing but filters.
+ONLY_FILTERS = (
+    rf"(?:-*(?:{_FILTER_WORDS}|<@[^>]*>|(?:meeting (?:M-)?|M-)\d+)(?: |\??$))*"
+    r"(?:due (?:this \w+|next \w+|today|soon)|cluster (?-i:[A-Z]\S*+ ?)+)?$"
 )
 
 
@@ -29,13 +44,14 @@ class ActionFilter:
     """The filter of an action list.
 
     ``cluster`` is the name as typed. ``is_mine`` limits the list to the reader's
-    actions.
+    actions, and ``user_id`` to those of someone who was mentioned.
     """
 
     status: ActionStatusFilter = ActionStatusFilter.OPEN
     meeting: int | None = None
     cluster: str = ""
     is_mine: bool = False
+    user_id: str = ""
 
     @property
     def as_text(self) -> str:
@@ -43,6 +59,8 @@ class ActionFilter:
         parts = [self.status.value]
         if self.meeting is not None:
             parts.append(f"meeting {label(RecordKind.MEETING, self.meeting)}")
+        if self.user_id:
+            parts.append(f"<@{self.user_id}>")
         if self.cluster:
             parts.append(f"cluster {self.cluster}")
         return " ".join(parts)
@@ -55,19 +73,24 @@ def parse_filter(text: str, *, is_mine: bool = False) -> ActionFilter:
         InvalidInputError: A word is not recognised.
     """
     filters = ActionFilter(is_mine=is_mine)
-    words = text.split()
+    if mention := MENTION.search(text):
+        filters = replace(filters, user_id=mention[1])
+    words = decode_slack(MENTION.sub("", text, count=1)).split()
     while words:
         word = words.pop(0)
-        lowered = word.lower()
+        lowered = word.lower().strip("-?")
+        lowered = _SYNONYMS.get(lowered, lowered)
         if lowered in {*ActionStatusFilter}:
             filters = replace(filters, status=ActionStatusFilter(lowered))
+        elif lowered == "mine":
+            filters = replace(filters, is_mine=True)
         elif is_reference(word, RecordKind.MEETING):
             filters = replace(filters, meeting=parse(word, RecordKind.MEETING))
         elif lowered == "meeting" and words:
             filters = replace(filters, meeting=parse(words.pop(0), RecordKind.MEETING))
         elif lowered in {"cluster", "of"} and words:
             return replace(filters, cluster=" ".join(words))
-        else:
+        elif lowered not in _FILLERS:
             raise InvalidInputError({"filter": _UNKNOWN.format(word)})
     return filters
 

@@ -113,6 +113,17 @@ _FORMATS = {str(form): form for form in ExportFormat} | {
     "word": ExportFormat.DOCX,
     "doc": ExportFormat.DOCX,
 }
+_EXPORT_FILLERS = {
+    "as",
+    "to",
+    "in",
+    "edition",
+    "version",
+    "draft",
+    "the",
+    "newest",
+    "latest",
+}
 
 
 def parse_export_request(text: str) -> tuple[ExportFormat, str]:
@@ -122,11 +133,7 @@ def parse_export_request(text: str) -> tuple[ExportFormat, str]:
         InvalidInputError: There is not exactly one format, or there are extra words.
     """
     tokens = normalise_line(text).lower().replace(",", " ").split()
-    words = [
-        token
-        for token in tokens
-        if token not in {"as", "edition", "version", "the", "newest"}
-    ]
+    words = [token for token in tokens if token not in _EXPORT_FILLERS]
     forms = [form for word in words if (form := _FORMATS.get(word.removeprefix(".")))]
     others = [
         word.removeprefix("v")
@@ -202,6 +209,15 @@ def parse_publication(text: str) -> tuple[PublicationKind, tuple[int, ...]]:
         if word in _PUBLICATION_ALIASES
     )
     return next(kinds, PublicationKind.REPORT), tuple(map(int, _PRACTICE.findall(text)))
+
+
+def unused_in_publication(text: str) -> str:
+    """Return the words that ``parse_publication`` makes no use of."""
+    kind, _ = parse_publication(text)
+    if kind is not PublicationKind.REPORT:
+        text = _PRACTICE.sub("", text)
+    known = {*_PUBLICATION_ALIASES, "pdf", "word", "docx"}
+    return " ".join(word for word in text.split() if word.lower() not in known)
 
 
 def names_version(text: str) -> bool:

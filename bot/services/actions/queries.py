@@ -179,6 +179,10 @@ def _filter_actions(work: UserUnitOfWork, filters: ActionFilter) -> ActionList:
         raise NotFoundError(action_common.NO_MEETING.format(number))
     if filters.is_mine:
         actions = [view for view in actions if action_common.is_callers(work, view)]
+    if user := filters.user_id:
+        actions = [
+            v for v in actions if user in {v.owner_user_id, *v.co_owner_user_ids}
+        ]
     if key:
         actions = [v for v in actions if key in {v.action.owner, *v.action.co_owners}]
     return ActionList(

@@ -13,6 +13,12 @@ _CODE = re.compile(
 _WORD = re.compile("[a-z]{3}")
 _COMPOUND = re.compile(r"[a-z][a-z\d]*(?:[_-][a-z\d]+)+")
 _FLAG = re.compile("flag-([a-z]{2})|(cn|de|es|fr|gb|it|jp|kr|ru|us)")
+# Common emoji that have another name outside Slack.
+_SLACK_NAMES = {
+    "shrug": "person_shrugging",
+    "facepalm": "person_facepalming",
+    "face_palm": "person_facepalming",
+}
 _FLAG_OFFSET = ord("🇦") - ord("a")
 
 
@@ -54,6 +60,6 @@ def _look_up(name: str) -> str:
     if flag := _FLAG.fullmatch(name):
         return "".join(chr(ord(letter) + _FLAG_OFFSET) for letter in flag[1] or flag[2])
     try:
-        return str(Emoji(name))
+        return str(Emoji(_SLACK_NAMES.get(name, name)))
     except NoEmoji:
         return ""

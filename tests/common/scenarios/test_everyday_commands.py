@@ -1,0 +1,93 @@
+"""Everyday wordings reach their handlers; test_command_lines.py has the wordings."""
+
+import pytest
+
+from templates.common.forms import read_values
+
+from support.meetings.scenarios_meetings import (
+    CHANNEL,
+    in_channel,
+    posted,
+    run_command,
+    seed_meeting,
+)
+
+
+@pytest.fixture
+def chair(slack, convenor):
+    return slack.person("UCHAIR")
+
+
+def open_form(slack, chair, command, text):
+    chair.command(command, text, channel=CHANNEL)
+    slack.wait_until(lambda: chair.view)
+    return str(chair.view)
+
+
+def test_action_is_added_listed_and_removed_after_a_confirmation(slack, chair):
+    text = "add @member Draft :shrug: survey"
+    chair.press(run_command(slack, chair, "/action", text, "Is this right"), "Save")
+    slack.wait_until(lambda: slack.said("A-1"))
+    run_command(slack, chair, "/action", "for @other", "no open actions for <@UOTHER>")
+    run_command(slack, chair, "/action", "view 1 again", "used “again”")
+
+    form = open_form(slack, chair, "/action", "delete 1 not needed")
+
+    assert "Draft 🤷 survey" in form
+    assert "not needed" in form
+    run_command(slack, chair, "/action", "list @member", "for <@UMEMBER>: 1")
+
+
+def test_series_is_scheduled_and_its_reminders_are_changed(slack, chair):
+    text = "Board first Monday of every month 10:00 with @member"
+    form = open_form(slack, chair, "/meeting", text)
+    assert "first Monday" in form
+    assert "used “with @member”" in form
+    assert chair.submit().ok
+    assert chair.submit().ok
+    posted(slack, chair, "first Monday")
+
+    open_form(slack, chair, "/meeting", "reminders 2 days before")
+    assert chair.submit().ok
+    assert chair.submit().ok
+
+    open_form(slack, chair, "/meeting", "reminders")
+    assert list(read_values(chair.view)["reminders"]) == ["2880"]
+
+
+def test_single_meeting_has_standard_reminders(slack, convenor, chair):
+    seed_meeting(slack, convenor)
+
+    run_command(slack, chair, "/meeting", "reminders M-1", "standard reminders")
+
+
+def test_mention_without_a_label_is_named(slack, chair):
+    slack.installation.escapes_commands = False
+
+    assert "@Chair leads" in open_form(slack, chair, "/decision", "<@UCHAIR> leads")
+
+
+def test_question_is_answered(slack, chair):
+    run_command(slack, chair, "/action", "what is overdue?", "no overdue actions")
+
+
+@pytest.mark.parametrize(
+    ("user", "may_schedule"), [("UCHAIR", True), ("UMEMBER", False)]
+)
+def test_unknown_line_gets_three_buttons(slack, convenor, user, may_schedule):
+    reply = run_command(slack, slack.person(user), "/meeting", "xyzzy", "recognise")
+
+    assert len(reply.blocks[-1]["elements"]) == 3
+    assert ("Schedule a meeting" in str(reply.blocks)) is may_schedule
+
+
+def test_preview_is_private_and_saves_no_edition(slack, chair):
+    before = len(in_channel(chair, ""))
+
+    chair.command("/whitepaper", "preview", channel=CHANNEL)
+
+    slack.wait_until(lambda: slack.said("Nothing has been posted"))
+    assert any(message.files for message in chair.direct_messages())
+    assert len(in_channel(chair, "")) == before
+    history = run_command(slack, chair, "/whitepaper", "history", "/whitepaper draft")
+    assert "0.1" not in history.text
