@@ -23,6 +23,8 @@ from templates.actions import reminders as action_reminders
 
 # In "create a survey" and "add Ben to the list", the verb belongs to the task.
 _TASK = r"(?!(?:\S+ to )?(?:the|an?|our|their) )"
+# So it does in "create survey by Friday".
+_NO_OBJECT = r"(?!(?-i:[a-z]+)(?: (?:by|due|for|of|on|about) |$))"
 _OWNER = r"$|:? ?(?:to )?(?:<@[^>]*>|me|(?-i:[A-Z]\S*+ ?)+)$"
 _REMINDED = "I remind owners automatically, so I haven't sent an extra reminder."
 
@@ -40,7 +42,8 @@ _COMMANDS = (
         "/action",
         handler=actions_handlers.new_command,
         wordings=[
-            Wording(f"{say.CREATE}, todo", _TASK),
+            Wording("add, new, todo", _TASK),
+            Wording("create", _NO_OBJECT + _TASK),
             Wording("assign", r"<@\S+ (?!to #?\d|to A-)\S+ \S"),
             Wording("remind", r"(?:me|<@[^>]*>) to "),
         ],
@@ -82,6 +85,7 @@ _COMMANDS = (
             # A mention on its own opens the form, with that owner.
             Wording("", f"(?!<@[^>]*>$){ONLY_FILTERS}"),
             Wording(f"{say.SHOW}, ls, overview, status", ONLY_FILTERS),
+            Wording("search", r"\S+$", request="/sig search {} in:actions"),
             Wording("due", r"this \w+$|next \w+$|today$|soon$", adds="due"),
             Wording(say.REMIND, ONLY_FILTERS, note=_REMINDED),
         ],
@@ -172,7 +176,7 @@ _COMMANDS = (
             Wording(
                 "assign, reassign, give, transfer, owner", _OWNER, after=say.CHANGE
             ),
-            Wording("move", "to <@"),
+            Wording("move, pass, delegate, hand, hand over, change", "to <@"),
         ],
         use_case=action_commands.assign,
         help="assign it to an @person or a cluster",

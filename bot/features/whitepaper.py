@@ -45,9 +45,15 @@ _COMMANDS = (
         wordings=[
             Wording(f"{say.PRODUCE}, new, start, update", "$|booklet|slides"),
             Wording("draft", after=f"{say.PRODUCE}, new, start, update"),
+            Wording(
+                "with practices, with all practices, with latest practices",
+                say.END,
+                after=f"{say.PRODUCE}, update, draft",
+            ),
         ],
         use_case=edition_service.save_edition,
         help="create a draft of the white paper",
+        button="Create draft",
         rank=1,
         intents=(
             IntentSpec(Effect.CHANGES, "Create a new draft of the white paper"),
@@ -96,6 +102,7 @@ _COMMANDS = (
         takes=Takes.NOTHING,
         use_case=publishing.status,
         help="see what to fix before publishing",
+        button="Check the paper",
         rank=3,
         intents=(IntentSpec(Effect.READS, "Check the white paper"),),
     ),

@@ -129,7 +129,9 @@ def _title(practice: Practice) -> str:
     return truncate(title, _TITLE_LIMIT) or "_Untitled_"
 
 
-def share_or_search(raw_text: str, closest: str | None = None, *more: Any) -> Post:
+def share_or_search(
+    raw_text: str, closest: str | None = None, *more: ButtonElement
+) -> Post:
     """Ask whether free text is the title of a new practice or a search.
 
     ``closest`` is the subcommand that its first word resembles, if any.

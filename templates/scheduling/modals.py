@@ -1,7 +1,6 @@
 """Modals to schedule, edit and cancel meetings and series."""
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import date
 from typing import Any
@@ -173,24 +172,37 @@ def link_modal(state: MeetingModalState, meeting: Meeting) -> View:
 
 
 def _remarks(details: TypedDetails | None) -> str:
-    """Point out an unclear date, and what the form has no place for."""
+    """Name a typed rule, an unclear date, and what the form has no place for."""
+    if details is None:
+        return ""
     remarks = []
-    if details and details.possible_days[1:]:
+    rules = _monthly_rules(details.values.get("day", ""))
+    if rule := rules.get(details.values.get("repeats", "")):
+        remarks.append(f"I've set it to repeat on the {rule} of the month.")
+    if details.possible_days[1:]:
         days = " or ".join(map(meeting_formatting.day, details.possible_days))
         remarks.append(f"Please check the date: it could be {days}.")
-    if details and details.unused:
+    if details.unused:
         remarks.append(not_used(details.unused))
     return " ".join(remarks)
+
+
+def _monthly_rules(first_day: str) -> dict[str, str]:
+    """Return what each monthly choice makes of a date, such as "first Tuesday"."""
+    try:
+        day = date.fromisoformat(first_day)
+    except ValueError:
+        return {}
+    nth = ("first", "second", "third", "fourth", "fifth")[(day.day - 1) // 7]
+    return {Repeats.WEEKDAY: f"{nth} {day:%A}", Repeats.LAST_WEEKDAY: f"last {day:%A}"}
 
 
 def _repeat_labels(first_day: str) -> dict[str, str]:
     """Name the rules for the first date; as examples, since it can still be changed."""
     labels = _labels(Repeats)
-    with suppress(ValueError):
-        day = date.fromisoformat(first_day)
-        nth = ("first", "second", "third", "fourth", "fifth")[(day.day - 1) // 7]
-        labels[Repeats.WEEKDAY] = f"Monthly by weekday (e.g. {nth} {day:%A})"
-        labels[Repeats.LAST_WEEKDAY] = f"Monthly by last weekday (e.g. last {day:%A})"
+    for repeats, rule in _monthly_rules(first_day).items():
+        name, _, _ = labels[repeats].partition(" (")
+        labels[repeats] = f"{name} (e.g. {rule})"
     return labels
 
 

@@ -196,7 +196,7 @@ def check_cover(build, title, rest):
     content = extract_practice(cover)
 
     assert content.title == " ".join(title)
-    reported = omitted_credits(cover)
+    reported = " ".join(omitted_credits(cover))
     assert all(line in content.description or line in reported for line in rest)
 
 

@@ -53,8 +53,9 @@ _MYSELF = re.compile(
 )
 # "Draft the survey @Anna", but neither "Call @Anna" nor "Discuss it with @Anna".
 _LATE_OWNER = re.compile(
-    r"(?P<task>[^<]+?)[ ,-]{1,3}(?:owner:? |assign(?:ed)? to )?(?P<owner><@[^>]*>)"
-    r"(?P<due>,? (?:by|due|deadline|next|tomorrow|\w+day|\d)[^<]*)?"
+    r"(?P<task>[^<]+?)[ ,-]{1,3}"
+    r"(?:(?:owner|responsible|assignee):? |assign(?:ed)? to )?(?P<owner><@[^>]*>)"
+    r"(?P<due>,? (?:by|before|until|due|deadline|next|tomorrow|\w+day|\d)[^<]*)?"
 )
 _BEFORE_OBJECT = re.compile(
     r"(?i)^\S+$|^(?:I|me|@?\S+ to)\b|^\S+:|^@|\b(?:to|with|from|for|of|on|about|and|cc"

@@ -17,8 +17,8 @@ _UNKNOWN = (
     "/action list all meeting M-4"
 )
 _SYNONYMS = {
-    "late": "overdue",
-    **dict.fromkeys(("pending", "outstanding"), "open"),
+    **dict.fromkeys(("late", "delayed", "expired"), "overdue"),
+    **dict.fromkeys(("pending", "pendings", "outstanding", "active"), "open"),
     **dict.fromkeys(("done", "completed", "closed"), "all"),
     **dict.fromkeys(("my", "me"), "mine"),
 }

@@ -31,7 +31,7 @@ _MORE_NUMBERS = re.compile(r"(?i)\W*(?:and |to )?(?:[a-z]-?)?\d")
 _SEPARATOR = re.compile(r"^[.,:;!?\u2013\u2014-]+(?:\s+|$)")
 # "3 interviews", "2 new members", "1 slide by Friday"
 _COUNTED = re.compile(
-    r"(?!(?:to|add|due|not?|we|it|in|as|because) )"
+    r"(?!(?:to|add|due|not?|we|it|in|as|because|two|three) )"
     r"(?:[a-z-]+ )?(?:(?!thanks)[a-z-]{3,}s|people|min|[a-z]+ by)\b"
 )
 _DATE = grammar("TIME | [NUMBER ORDINAL] OF? [MONTH UNIT]")
@@ -42,6 +42,7 @@ _DESCRIBED = grammar(
 _QUESTION = re.compile(
     r"(?i)(?:what|which|who|when|where|how|is)"
     r"(?:(?:\W?s| is| are| do| did| has| have| many)\b[^.\n]{,60}|\b[^.\n]{,80}\?)"
+    r"|what I (?:have|need|must)\b.{,30}"
 )
 _MAX_WORDS = 8
 _DATE_LENGTH = 40

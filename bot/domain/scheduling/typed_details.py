@@ -23,6 +23,7 @@ _LINK = rf"(?:\blink:? )?(https?://\S{{1,{URL_LIMIT - 9}}}[^\s,.)])(?=[\s,.)]|$)
 _QUOTED = r"[\"“„]([^\"“”]+)[\"“”]"
 _ABOUT = r"(?:(?<=\d)|(?<=min)) about (?!.*\d[:.]\d)([^|]*[^| ])"
 _PEOPLE = r"(?:\b(?:with|invite) )?(?<!\S)@[^\W\d][\w.-]*(?:(?:,| and)? @[\w.-]+)*"
+_IN_PERSON = r"\b(?:in[ -]person|on-?site|face[ -]to[ -]face|presential)\b"
 # "2h" is a duration, but "14h" is a time.
 _DURATION = (
     r"(?<![\w:.])(\d{1,3} ?min(?:ute)?s?|\d(?:[.,]\d+)? ?(?:hour|hr)s?"
@@ -147,6 +148,7 @@ class _Reader:
     def take_time(self) -> str:
         """Return a time with its end and its zone, as ``day_and_time`` reads them."""
         self.text = re.sub(r"(?<=\d)T(?=\d\d:)", " ", self.text)
+        self.text = re.sub(r"\b(?:kl\.?|klo|um) ?(?=\d)", "at ", self.text)
         for start in _TIMES:
             pattern = rf"(?i)(?<![\w./:-])(?:{start})(?:{_TO}{_CLOCK})?(?![./:]?\d)"
             if match := re.search(pattern, self.text):
@@ -166,9 +168,10 @@ class _Reader:
     def take_recurrence(self) -> date | None:
         """Read how the meeting repeats; return its first day if the rule has one."""
         self._take_interval()
-        lead = "" if "repeats" in self.values else "(?:every|each) "
+        has_interval = "repeats" in self.values
+        lead = "(?<!next )(?<!this )" if has_interval else "(?:every|each) "
         rule = self._take(rf"\b{lead}(?:(other|{_NTH}) )?({_WEEKDAY})s?\b")
-        if not rule and lead:
+        if not rule and not has_interval:
             return None
         if last := self._take_limit("until"):
             self.values["ends_on"] = str(last.last)
@@ -246,11 +249,12 @@ class _Reader:
 
     def take_rest(self, *, is_title: bool) -> None:
         """Use what is left as the format, the location and the title."""
+        is_in_person = self._take(_IN_PERSON)
         for part in re.split(r"\(? *\| *\)?", self.text):
             words = re.sub(rf"^{_EDGE}+|{_EDGE}+$", "", part)
             if re.fullmatch(r"(?:next )?(?:meeting)?", words) or words in _ADVERBS:
                 continue
-            if re.fullmatch(r"(?i)online|(?:via )?(?:zoom|teams)", words):
+            if re.fullmatch(r"(?i)online|(?:via |in )?(?:zoom|teams)", words):
                 self.values["mode"] = MeetingFormat.ONLINE.value
             elif place := re.fullmatch(
                 r"(?:in|location:?(?: to)?) ([A-Z].{,150})", words
@@ -260,6 +264,10 @@ class _Reader:
                 self._set_title(words.removeprefix("meeting about "))
             else:
                 self.unused.append(words)
+        if is_in_person or "place" in self.values:
+            is_online = self.values.keys() & {"mode", "join_url"}
+            mode = MeetingFormat.HYBRID if is_online else MeetingFormat.PLACE
+            self.values["mode"] = mode.value
 
 
 def _as_weekday(token: Token) -> Token:

@@ -46,6 +46,10 @@ def read(typed):
         ("/action assign <@U1> to 3", "assign", "A-3 <@U1>"),
         ("/action drop 3 not needed", "confirm-cancel", "A-3 not needed"),
         ("/action cancel 3 not needed", "cancel", "A-3 not needed"),
+        ("/action pass 3 to <@U1>", "assign", "A-3 to <@U1>"),
+        ("/action create send the list", "", "send the list"),
+        ("/action delayed", "list", "delayed"),
+        ("/whitepaper update with the new practices", "draft", ""),
         ("/action overdue", "list", "overdue"),
         ("/action <@U1> late", "list", "<@U1> late"),
         ("/meeting create 3 March", "schedule", "3 March"),
@@ -77,6 +81,7 @@ def test_everyday_wording(typed, subcommand, arguments):
         "/action remove old logo",
         "/action Add logos",
         "/action create a survey",
+        "/action create survey by Friday",
         "/action add Ben to the list",
         "/action 2 done?",
         "/action 2 start on Monday",
@@ -109,6 +114,7 @@ def test_example_in_the_help_keeps_its_meaning(command):
     [
         ("Draft the survey <@U1> by Friday", "<@U1> Draft the survey by Friday"),
         ("Draft it, owner <@U1>", "<@U1> Draft it"),
+        ("Draft it, responsible: <@U1>, before May", "<@U1> Draft it, before May"),
         ("me send it", "me: send it"),
         ("Call <@U1>", None),
         ("Discuss it with <@U1> by Friday", None),
@@ -117,6 +123,13 @@ def test_example_in_the_help_keeps_its_meaning(command):
 )
 def test_owner_may_follow_the_task(line, expected):
     assert with_owner_first(line) == (expected or line)
+
+
+@pytest.mark.parametrize(
+    "typed", ["/action postpone 2 one week", "/action what I have to do"]
+)
+def test_line_is_answered_as_plain_words(typed):
+    assert read(typed).request
 
 
 def test_person_filter_survives_paging():

@@ -38,6 +38,8 @@ def read(text):
         ("Wed 10am", "2027-01-13 10:00 once"),
         ("3 May 10:00 UK time in Riga", "2027-05-03 11:00 once Riga"),
         ("3 May 10:00 UTC+3", "2027-05-03 09:00 once"),
+        ("Monthly call next Thursday", "Monthly call 2027-01-14 weekday 1"),
+        ("Status 19.3 kl. 13-14", "Status 2027-03-19 13:00 60 once"),
         ("Summer school", "Summer school"),
     ],
 )
@@ -59,6 +61,21 @@ def test_order_does_not_matter():
             "join_url": "https://example.org/1",
             "repeats": "once",
         }, order
+
+
+@pytest.mark.parametrize(
+    ("text", "mode"),
+    [
+        ("Workshop in person 3 May", "in_person"),
+        ("Workshop 3 May in Riga", "in_person"),
+        ("Workshop 3 May in Riga https://example.org/1", "hybrid"),
+        ("Workshop 3 May in Teams", "online"),
+    ],
+)
+def test_format_follows_from_the_details(text, mode):
+    values = read(text).values
+
+    assert (values["title"], values["mode"]) == ("Workshop", mode)
 
 
 def test_unclear_date_is_pointed_out():
