@@ -24,6 +24,7 @@ from bot.domain.imports.spreadsheets.columns import ColumnMapping, TableKind
 from bot.domain.practices import offline_form
 from bot.domain.practices.extraction import extract_practice
 from bot.domain.practices.offline_form import ParsedForm, ParsedPractice
+from bot.domain.whitepaper.markup.markers import looks_like_a_draft
 from bot.sandbox import run
 from bot.services import exchange, practices
 from bot.services.actions import common as action_common
@@ -55,7 +56,6 @@ _ONLY_TABLES = "To import only its tables, use --as."
 _DOCUMENT_SUFFIXES = (".xlsx", ".docx", ".pdf", ".pptx", ".eml")
 _PROSE = {None, ContentKind.PRACTICE}
 _HEAD_BYTES = 10_000
-_PAPER_MARKER = b"<!-- sig:begin "
 Encoding = Annotated[
     str | None,
     typer.Option(help="The file's encoding if it is ambiguous, such as cp1250."),
@@ -159,7 +159,7 @@ class FileImport:
         """
         data = self.source[1]
         require_size(self.file.stat().st_size, MAX_BYTES)
-        if _PAPER_MARKER in data and not self.kind:
+        if looks_like_a_draft(data) and not self.kind:
             advice = f"Run: convenor whitepaper import {self.file}"
             raise ConvenorError(f"{self.file} is a draft of the white paper. {advice}")
         classification = self._classify()

@@ -10,6 +10,7 @@ from bot.domain.common.comparing.diff import pair_paragraphs
 from bot.domain.common.text import digest
 from bot.domain.whitepaper.editions import SNAPSHOT_DIGITS
 from bot.domain.whitepaper.markup import syntax
+from bot.domain.whitepaper.markup.gfm import without_contents
 from bot.domain.whitepaper.markup.markers import (
     FRONT_MATTER,
     Region,
@@ -83,10 +84,10 @@ def with_front_matter(text: str, draft: str) -> str:
     """
     old = [block for part in outline_of(draft).parts for block in part.all_blocks]
     fixed = {_key(b): b.text for b in old if b.letters and not b.region}
-    written = {tuple(block.text.split()): block.text for block in old if block.region}
+    written = {_words(block): block.text for block in old if block.region}
     texts = []
-    for block in markdown_blocks(text):
-        original = written.get(tuple(block.text.split()))
+    for block in markdown_blocks(without_contents(text)):
+        original = written.get(_words(block))
         texts.append(original or fixed.get(_key(block), block.text))
     front = FRONT_MATTER.match(draft)
     return "\n\n".join([front[0].rstrip() if front else "", *texts]) + "\n"
@@ -163,6 +164,11 @@ def _all_blocks(draft: str) -> Iterator[str]:
 def _blocks(text: str) -> list[str]:
     blocks = _BLANK.split(FRONT_MATTER.sub("", text, count=1))
     return [block.strip("\n") for block in blocks if block.strip()]
+
+
+def _words(block: Block) -> tuple[str, ...]:
+    """Return a block's words, however its signs are escaped."""
+    return tuple(html.unescape(block.text).replace("\\", "").split())
 
 
 def _key(block: Block) -> tuple[int, bool, str]:

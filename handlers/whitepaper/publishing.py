@@ -8,6 +8,7 @@ from bot.domain.inbox import Inbox
 from bot.domain.whitepaper import Edition
 from bot.domain.whitepaper.assembly import assemble
 from bot.domain.whitepaper.coverage import Readiness
+from bot.domain.whitepaper.editions import ExportFormat
 from bot.services import inbox
 from bot.services.whitepaper import editions as edition_service
 from bot.services.whitepaper import proofs, publishing
@@ -152,7 +153,7 @@ def _publish(request: Request, job: Job, draft: PaperDraft) -> None:
     def save_and_post(uploader: FileUpload) -> None:
         edition = _store(request, draft)
         files, error = pdf_and_word(edition, draft.pictures)
-        files |= draft.files() | citation_file(edition, draft.document)
+        files |= draft.files(ExportFormat.GFM) | citation_file(edition, draft.document)
         comment = draft_views.file_comment(edition)
         outcome = upload_publication(uploader, files, comment=comment)
         uploader.show(draft_views.published(draft, outcome, error))

@@ -14,6 +14,7 @@ from bot.cli import demo_group
 from bot.cli.common import open_group
 from bot.domain.whitepaper import PUBLISHED
 from bot.domain.whitepaper.editions import ExportFormat, PublicationKind
+from bot.domain.whitepaper.markup.bookkeeping import split_comment
 from bot.domain.whitepaper.markup.gfm import to_gfm
 from bot.services.whitepaper.editions import snapshot_for_operator
 from storage import migrate
@@ -33,7 +34,6 @@ NOTICE = (
     "> Convenor generated this paper from [the demo's](demo.md) fictional group. "
     "The text is model-written.\n\n"
 )
-IMPORT_MARK = re.compile(r"(?ms)^<!--.*?-->\n| data-sig")
 IMAGE = re.compile(r"(?<=\]\()[\w-]+\.png")
 
 
@@ -53,7 +53,7 @@ def build_edition(folder: Path) -> PaperDraft:
 
 def for_github(draft: str) -> str:
     """Return a draft in GitHub's dialect, without what only an import needs."""
-    text = IMPORT_MARK.sub("", to_gfm(draft)).lstrip()
+    text, _ = split_comment(to_gfm(draft))
     text = IMAGE.sub(rf"{IMAGE_PREFIX}\g<0>", text)
     return NOTICE + text
 

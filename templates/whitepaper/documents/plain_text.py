@@ -15,6 +15,7 @@ PICTURE = "[Picture"
 _TAG = re.compile(r"</?su[bp]>")
 _BREAK = re.compile(r"<br\s*/?>")
 _CITATIONS = re.compile(r"References?: [0-9, ]+")
+_REFERENCE_ID = re.compile(r"\{#ref-[0-9]+\}")
 _CAPTION = re.compile(
     r"[*_]*(?:(?:Figure|Fig\.|Photo|Picture|Image|Source)[\s\d\\]*[:.]|©)"
 )
@@ -49,7 +50,7 @@ def plain_lines(markdown: str) -> list[str]:
         notes[match["label"]] = " ".join(_lines(" ".join(match["text"].split())))
         return ""
 
-    text = syntax.TRAILING_ID.sub("", markdown)
+    text = syntax.TRAILING_ID.sub("", _REFERENCE_ID.sub("", markdown))
     text = syntax.FOOTNOTE_DEFINITION.sub(set_aside, text)
     uncited = dict(notes)
 

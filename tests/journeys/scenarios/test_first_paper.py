@@ -62,7 +62,7 @@ def test_draft_is_one_message_and_check_sets_title(slack, convenor):
     wait_for_message(slack, chair, "Care that travels")
 
     paper = draft(slack, chair)["md"]
-    assert '# Care that travels <a id="title-page" data-sig></a>\n\nLessons\n' in paper
+    assert paper.startswith("# Care that travels\n\nLessons\n")
     assert 'accent: "00666B"' in paper
     assert "**Contact:** a@example.org" in paper
     assert slack.complaints == []
@@ -118,7 +118,8 @@ def test_recommendation_is_adopted_given_evidence_and_published(slack, convenor)
     assert suffixes(message) == ["pdf", "docx", "md"]
     assert "1 practice from 1 country, 1 recommendation" in message.text
     assert "**Addressed to:** Regional authorities." in paper
-    assert "**Evidence:** Remote heart check in villages ([Practice 1](#p-1))." in paper
+    link = "[Practice 1](#remote-heart-check-in-villages-practice-1)"
+    assert f"**Evidence:** Remote heart check in villages ({link})." in paper
     assert "To be written" not in paper
     assert not messages_with(member, CHANNEL, "has reworded")
     assert slack.complaints == []

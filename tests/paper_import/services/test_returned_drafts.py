@@ -15,6 +15,7 @@ from functools import lru_cache
 
 import pytest
 
+from bot.domain.whitepaper.markup.gfm import to_gfm
 from bot.services.whitepaper.paper_import import commands as imports
 from bot.services.whitepaper.paper_import import undo as import_undo
 from templates.whitepaper.documents.word_export.word import render_docx
@@ -28,8 +29,8 @@ from support.paper.open_markdown import OpenMarkdown
 from support.paper.open_tracked_word import OpenTrackedWord
 from support.paper.open_word import OpenWord
 
-FORMATS = ("markdown", "word", "tracked")
-QUICK_SEEDS = 3
+FORMATS = ("markdown", "word", "tracked", "gfm")
+QUICK_SEEDS = 4
 # Text that follows from the records, and so may change when they do.
 AUTOMATIC = re.compile(
     r"How to cite:|Licence:|To be written|Digitalisation( brings together|$)"
@@ -89,7 +90,7 @@ def test_tracking_does_not_change_what_the_edits_say(sqlite_database):
 def check_sequence(database, seed, choices, *, is_resent=False):
     rng = random.Random(seed)  # noqa: S311 - the same edits each time
     form = FORMATS[seed % len(FORMATS)]
-    is_grouped = seed % 4 == 3
+    is_grouped = seed % 5 == 3
     paper = open_group(database, recommendations=6 if is_grouped else 4)
     first = next_draft(paper)
     draft = open_draft(form, first)
@@ -153,12 +154,14 @@ def import_version(paper, form, first, seed):
 def export(form, markdown, pictures):
     if form == "markdown":
         return markdown.encode()
+    if form == "gfm":
+        return to_gfm(markdown).encode()
     return render_docx(markdown, pictures=pictures).content
 
 
 def open_draft(form, draft):
-    if form == "markdown":
-        return OpenMarkdown(draft[0])
+    if form in {"markdown", "gfm"}:
+        return OpenMarkdown(export(form, *draft).decode())
     return (OpenWord if form == "word" else OpenTrackedWord)(export("word", *draft))
 
 

@@ -16,7 +16,7 @@ PICTURE = "[picture]"
 _RECORD = re.compile(r"\(([PR]-\d+)\)$")
 _VERSION = re.compile(r"Version \d+\.\d+")
 _NOTE = re.compile(r"(?m)^\[\^(.+?)\]: (.*)$")
-_NOT_TEXT = re.compile(r"(?s)\A---\n.*?\n---\n|<!--.*?-->")
+_NOT_TEXT = re.compile(r"(?s)\A---\n.*?\n---\n|<!--.*?-->|## Contents\n\n.*?\n\n")
 _GONE = (qn("w:del"), qn("w:moveFrom"))
 _SPACES = (qn("w:tab"), qn("w:br"))
 

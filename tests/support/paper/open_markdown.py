@@ -5,10 +5,10 @@ import re
 from support.paper.draft_lines import without_markdown
 from support.paper.open_draft import Block, Kind, OpenDraft, whole
 
-_BREAK = re.compile(r"\n{2,}|(?<=-->)\n|\n(?=<!--)")
+_BREAK = re.compile(r"(?<!## Contents)\n{2,}|(?<=-->)\n|\n(?=<!--)")
 _KINDS = (
-    (r"<!--", Kind.MARKER),
-    (r"---|\[\^|!\[", Kind.OTHER),
+    (r"<!-- sig", Kind.MARKER),
+    (r"---|<!--|## Contents|\[\^|!\[", Kind.OTHER),
     (r"# ", Kind.TITLE),
     (r"##+ ", Kind.HEADING),
     (r"- ", Kind.LIST),

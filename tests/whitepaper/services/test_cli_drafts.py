@@ -155,3 +155,26 @@ def test_check_prints_each_finding_with_its_fix(paper, sqlite_url):
 
     assert "- Warning: The paper has no accepted practices yet.\n" in output
     assert "published: ann@example.org\n  Edit: /whitepaper edit outlook\n" in output
+
+
+@pytest.mark.parametrize("draft", [ExportFormat.GFM], indirect=True)
+def test_draft_without_its_comment_is_recognised(paper, draft, reimport):
+    file = draft()
+    file.write_text(file.read_text("utf-8").partition("<!--")[0], "utf-8")
+
+    output = reimport(file, ("Our method.", "Our way."))
+
+    assert paper.body("introduction") == INTRODUCTION.replace("method", "way")
+    assert "Contents" not in output
+
+
+@pytest.mark.parametrize("draft", [ExportFormat.GFM], indirect=True)
+def test_text_that_cannot_be_told_from_a_lost_draft_is_refused(paper, draft, reimport):
+    file = draft()
+    delete_base(paper)
+    paper.write("foreword", "Welcome.")
+
+    output = reimport(file, ("## Introduction", "## Start"), ("method.", "way."))
+
+    assert "copy your changes into it" in output
+    assert paper.body("introduction") == INTRODUCTION

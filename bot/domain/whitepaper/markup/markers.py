@@ -21,6 +21,7 @@ from bot.domain.common.errors import ImportRejectedError, InvalidInputError
 from bot.domain.common.files.encodings import decode_unambiguous
 from bot.domain.common.pasting.wrapped_links import unwrap_links
 from bot.domain.common.text import digest
+from bot.domain.whitepaper.markup import bookkeeping
 from bot.domain.whitepaper.markup.gfm import from_gfm
 from bot.domain.whitepaper.models import Section
 
@@ -199,8 +200,9 @@ def import_error(*problems: str) -> ImportRejectedError:
 
 
 def looks_like_a_draft(data: bytes) -> bool:
-    """Whether a file contains a section marker, unlike any other upload."""
-    return re.search(rb"<!--\s*sig\s*:\s*(?:begin|end)\b", data) is not None
+    """Whether a file has a section marker or our comment, unlike any other upload."""
+    pattern = rf"<!--\s*sig\s*:\s*(?:begin|end)\b|{bookkeeping.OPENING}"
+    return re.search(pattern.encode(), data) is not None
 
 
 def parse_draft(data: bytes) -> EditedDraft:

@@ -11,6 +11,7 @@ from bot.domain.common.personal_data.name_fingerprints import NameFingerprints
 from bot.domain.common.personal_data.privacy import REDACTED
 from bot.domain.whitepaper import Edition, Section, SectionMode, Snapshot
 from bot.domain.whitepaper.editions import editions_before
+from bot.domain.whitepaper.markup.bookkeeping import UNMARKED
 from bot.domain.whitepaper.markup.markers import (
     EditedDraft,
     import_error,
@@ -62,6 +63,9 @@ def find_base(
     snapshot = incoming.snapshot
     if snapshot and (base := _stored_base(session, sig_id, snapshot, version)):
         edition, is_exact = base
+        # Only marked text could be imported, and the rest would be lost.
+        if not is_exact and UNMARKED in metadata_of(incoming.texts[0].text):
+            raise import_error(_UNKNOWN_BASE)
         return _with_pasted_sections(session, sig_id, edition, incoming), is_exact
     # Without its snapshot id, the edits in a whole draft cannot be determined.
     is_whole = snapshot or any(part.text.strip() for part in incoming.texts)
