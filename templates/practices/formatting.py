@@ -20,6 +20,7 @@ from bot.domain.practices.content import (
 )
 from bot.domain.practices.difficulties import DIFFICULTY_KINDS
 from bot.domain.practices.excerpts import without_excerpts
+from bot.domain.practices.lists import as_markdown
 from bot.domain.practices.models import Practice, PracticeLabel
 from bot.domain.practices.texts import readable_text
 from bot.domain.practices.validation import LIMITS, RECOMMENDED_LENGTHS
@@ -162,5 +163,5 @@ def _section(content: PracticeContent, name: str) -> PracticeSection:
     level = LEVELS.get(name)
     if level and getattr(content, level):
         label += f" ({value(content, level, {})})"
-    markdown = getattr(content, name) if name in content.formatted else None
+    markdown = as_markdown(content, name)
     return PracticeSection(label, value(content, name, {}), markdown)

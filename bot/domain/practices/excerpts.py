@@ -26,6 +26,7 @@ from bot.domain.common.text import digest, shorten
 from bot.domain.practices.content import FORMATTABLE, LABELS, PracticeContent
 from bot.domain.practices.extraction.outline import sections_of
 from bot.domain.practices.extraction.vocabulary import has_extra_words
+from bot.domain.practices.lists import bold_subheadings
 from bot.domain.practices.texts import (
     document_of,
     plain_document,
@@ -59,6 +60,8 @@ def sentence_choices(content: PracticeContent, name: str) -> dict[str, str]:
     sentences = [*_sentences(_blocks(printed, *_SOURCES))]
     if len(_keys(printed, "description")) == 1:  # it must not be left empty
         del sentences[-1:]
+    headings = bold_subheadings(content)
+    sentences = [each for each in sentences if each not in headings]
     fitting = (each for each in sentences if " " in each and len(each) <= LIMITS[name])
     return {_id(sentence): sentence for sentence in islice(fitting, _MAX_CHOICES)}
 
@@ -229,15 +232,7 @@ def _sentences(document: RichDocument) -> Iterator[str]:
 
 def _sentence_at(block: RichBlock, start: int, end: int) -> str:
     """Return a part of a block as plain text, with the addresses of its links."""
-    return to_plain_text((RichBlock(spans=tuple(_spans_between(block, start, end))),))
-
-
-def _spans_between(block: RichBlock, start: int, end: int) -> Iterator[TextSpan]:
-    at = 0
-    for span in block.spans:
-        if text := span.text[max(start - at, 0) : max(end - at, 0)]:
-            yield span.with_text(text)
-        at += len(span.text)
+    return to_plain_text((RichBlock(spans=block.spans_between(start, end)),))
 
 
 def _without(content: PracticeContent, keys: Collection[str]) -> PracticeContent:
@@ -256,7 +251,7 @@ def _block_without(block: RichBlock, keys: Collection[str]) -> RichBlock:
     at = 0
     for start, end in sentence_spans(text):
         if _key(_sentence_at(block, start, end)) in keys:
-            spans += _spans_between(block, at, start)
+            spans += block.spans_between(at, start)
             starts_line = not spans or spans[-1].text.endswith("\n")
             at = end + 1 if starts_line or text[end : end + 1] == " " else end
-    return replace(block, spans=(*spans, *_spans_between(block, at, len(text))))
+    return replace(block, spans=(*spans, *block.spans_between(at, len(text))))

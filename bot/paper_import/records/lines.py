@@ -55,13 +55,7 @@ class Line:
         text = self.text[start:end]
         start += len(text) - len(text.lstrip())
         end = start + len(text.strip())
-        spans = []
-        at = 0
-        for span in self.block.spans:
-            if piece := span.text[max(start - at, 0) : max(end - at, 0)]:
-                spans.append(span.with_text(piece))
-            at += len(span.text)
-        return self._with_spans(spans)
+        return self._with_spans(self.block.spans_between(start, end))
 
     def without_bold(self) -> Self:
         """Return the line with nothing in bold."""

@@ -7,8 +7,10 @@ from itertools import pairwise
 
 from bot.domain.common.comparing.diff import similarity
 from bot.domain.common.comparing.merging import merge_texts
+from bot.domain.common.rich_text import BlockKind
 from bot.domain.practices import former_wording
 from bot.domain.practices.excerpts import for_editing, without_excerpts
+from bot.domain.practices.lists import with_lists
 from bot.domain.recommendations.amendments import Wording, needs_kind, with_wording
 from bot.domain.whitepaper.markup import syntax
 from bot.domain.whitepaper.paper_import.record_fields import (
@@ -128,6 +130,15 @@ def _lines(texts: Texts) -> dict[str, list[Line]]:
     return {name: lines_of(texts[name]) for name in texts if name not in FACTS}
 
 
+def _has_list(lines: Sequence[Line]) -> bool:
+    """Whether typed bullets may have become a list; earlier drafts kept them."""
+    return any(line.block.kind is BlockKind.ITEM for line in lines)
+
+
+def _with_lists(texts: Texts) -> Texts:
+    return {name: with_lists(document) for name, document in texts.items()}
+
+
 def _paragraph_fields(kind: str) -> list[str]:
     return [name for name, field in FIELDS[kind].items() if field.is_long]
 
@@ -136,8 +147,11 @@ def _exact_slots(record: StoredRecord, lines: Sequence[Line]) -> list[Slot]:
     """Return the slots for the version of the record that fills most of a passage."""
     # Recommendations keep no earlier versions, so a text may have been cut short.
     whole = FIELDS[RECOMMENDATION] if record.recommendation else ()
+    versions = [*record.versions]
+    if _has_list(lines):
+        versions += map(_with_lists, record.versions)
     candidates = (
-        placement.exact_slots(lines, _lines(texts), whole) for texts in record.versions
+        placement.exact_slots(lines, _lines(texts), whole) for texts in versions
     )
     return max(candidates, key=lambda slots: sum(s.end - s.start for s in slots))
 
@@ -317,11 +331,15 @@ def _field_edit(record: StoredRecord, name: str, changes: FieldChanges) -> BodyE
     base = key.field.text_of(document_from(printed))
     edited = key.field.text_of(document_from(typed))
     current = record.text(name)
-    stored = [line.key for line in lines_of(record.versions[0][name])]
+    document = record.versions[0][name]
+    if _has_list(printed):
+        document = with_lists(document)
+    stored = _keys(lines_of(document))
     is_repeated = name == STATEMENT and record.has_derived_title
     # A text that was left out on purpose is replaced by the new one.
     is_omitted = not printed and (is_repeated or not is_answer(current))
-    merged = merge_texts(base, base if is_omitted else current, edited)
+    ours = base if is_omitted else key.field.text_of(document)
+    merged = merge_texts(base, ours, edited)
     fate = MergeOutcome.MERGED if merged.is_clean else MergeOutcome.CONFLICT
     result = merged.ours
     if is_omitted or stored == [line.key for line in printed]:

@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Iterable
 
 from bot.domain.practices.difficulties import DIFFICULTY_KINDS
+from bot.domain.practices.lists import on_one_line
 from bot.domain.whitepaper.automatic_text import live_analysis, obstacles
 from bot.domain.whitepaper.automatic_text.live_analysis import ObstacleText
 from bot.domain.whitepaper.automatic_text.live_text import MAIN_OBSTACLES
@@ -129,7 +130,7 @@ def _quoted(obstacle: Obstacle) -> list[CaseBox]:
 
 
 def _quotation(box: CaseBox) -> str:
-    return attributed_quotation(box, " ".join(box.content.difficulties.split()))
+    return attributed_quotation(box, on_one_line(box.content.difficulties))
 
 
 def _citations(obstacle: Obstacle, paper: Document) -> str:

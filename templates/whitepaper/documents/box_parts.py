@@ -44,10 +44,12 @@ def group_parts(box: ET.Element) -> None:
 
 
 def _label(block: ET.Element) -> str:
-    """Return the bold words that open a paragraph."""
+    """Return the bold words that open a paragraph, unless they are a subheading."""
     if block.tag != "p" or block.text or len(block) == 0 or block[0].tag != "strong":
         return ""
-    return "".join(block[0].itertext())
+    label = "".join(block[0].itertext())
+    is_alone = label == "".join(block.itertext()).strip()
+    return "" if is_alone and not label.endswith((".", ":")) else label
 
 
 def _kind(label: str) -> str:

@@ -31,6 +31,7 @@ from jinja2.sandbox import ImmutableSandboxedEnvironment
 
 from bot.domain.common.references import RecordKind, label
 from bot.domain.practices import PracticeContent
+from bot.domain.practices.lists import as_markdown
 from bot.domain.recommendations import Recommendation
 from bot.domain.whitepaper import TITLE_PAGE, Section, SectionMode, colours, prose
 from bot.domain.whitepaper.automatic_text.highlights import short_result
@@ -244,7 +245,8 @@ def environment(custom: CustomTemplates = NO_CUSTOM_TEMPLATES) -> Environment:
 def practice_text(content: PracticeContent, name: str) -> Markdown:
     """Return a text field of a practice, keeping its author's formatting."""
     text = getattr(content, name)
-    printed = markdown_rich(text) if name in content.formatted else markdown_block(text)
+    markdown = as_markdown(content, name)
+    printed = markdown_rich(markdown) if markdown else markdown_block(text)
     return with_bold_subheadings(printed) if name == "description" else printed
 
 

@@ -13,6 +13,7 @@ from bot.domain.common.text import normalise_line, shorten
 from bot.domain.practices import is_slack_message
 from bot.domain.practices.content import FIELDS, FORMATTABLE, LABELS
 from bot.domain.practices.images import Picture, image_name
+from bot.domain.practices.lists import bold_subheadings, list_markdown
 from bot.domain.practices.texts import readable_text
 from bot.domain.whitepaper.automatic_text.highlights import (
     OMISSION,
@@ -38,6 +39,7 @@ from bot.domain.whitepaper.markup.markers import with_section_markers
 from bot.domain.whitepaper.outline import default_title
 from bot.domain.whitepaper.prose import is_covered
 from templates.common import words as wording
+from templates.common.rich_text import markdown_rich
 from templates.common.text import (
     Markdown,
     markdown_block,
@@ -194,7 +196,10 @@ def _sheet_texts(box: CaseBox, *, has_picture: bool) -> Mapping[str, str]:
     if _size(whole) <= limit:
         return {LABELS[name]: practice_text(box.content, name) for name in names}
     cut = main_texts(box, limit, box.content.summary)
-    texts = {label: markdown_block(text) for label, text in cut.items()}
+    texts = {}
+    for label, text in cut.items():
+        rich = list_markdown(text, bold_subheadings(box.content))
+        texts[label] = markdown_rich(rich) if rich else markdown_block(text)
     if description := texts.get(LABELS["description"]):
         texts[LABELS["description"]] = with_bold_subheadings(description)
     return texts
@@ -261,7 +266,8 @@ def _truncate(text: str, limit: int) -> str:
         return text
     for _, end in reversed([*sentence_spans(text)]):
         excerpt = f"{text[:end]} {OMISSION}"
-        if text[end - 1] in ".!?" and limit / 2 < _size(excerpt) <= limit:
+        is_whole = text[end - 1] in ".!?" or text.startswith(("\n• ", "\n- "), end)
+        if is_whole and limit / 2 < _size(excerpt) <= limit:
             return excerpt
     return shorten(normalise_line(text), limit)
 

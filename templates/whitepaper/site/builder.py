@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from bot.domain.practices.images import LOGO, Picture, image_name
+from bot.domain.practices.lists import with_bullets
 from bot.domain.whitepaper import Edition, colours
 from bot.domain.whitepaper.automatic_text.highlights import lead_sentence, whole_result
 from bot.domain.whitepaper.document import CaseBox, Document
@@ -124,7 +125,7 @@ def _environment() -> "Environment":
 
 
 def _card(box: CaseBox, images: Mapping[str, Picture]) -> dict[str, Any]:
-    result = whole_result(box)
+    result = with_bullets(whole_result(box))
     if len(result) > _MAX_CARD_RESULT:
         result = ""
     return {

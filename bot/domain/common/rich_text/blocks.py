@@ -76,6 +76,16 @@ class RichBlock:
         """The block's text without formatting."""
         return "".join(span.text for span in self.spans)
 
+    def spans_between(self, start: int, end: int) -> tuple[TextSpan, ...]:
+        """Return a range of the text with its formatting."""
+        spans = []
+        at = 0
+        for span in self.spans:
+            if text := span.text[max(start - at, 0) : max(end - at, 0)]:
+                spans.append(span.with_text(text))
+            at += len(span.text)
+        return tuple(spans)
+
 
 RichDocument = tuple[RichBlock, ...]
 

@@ -1,18 +1,20 @@
 """Extracts quotable results for all publications.
 
 A result is quoted whole or not at all, because any sentence may qualify the others.
+Only a list is quoted by its first item.
 Other texts may be shortened, with a mark, but never in the middle of a result.
 """
 
 import re
 from collections.abc import Sequence
-from itertools import islice, takewhile
+from itertools import groupby, islice, takewhile
 from typing import NamedTuple
 
 from bot.domain.common.files.documents import table_of
 from bot.domain.common.sentences import split
 from bot.domain.practices import EvidenceLevel
 from bot.domain.practices.excerpts import overflow
+from bot.domain.practices.lists import bold_subheadings, on_one_line
 from bot.domain.practices.texts import readable_text
 from bot.domain.practices.validation import LIMITS
 from bot.domain.whitepaper import prose
@@ -48,7 +50,7 @@ _NOT_A_RESULT = re.compile(
 _FOOTNOTE_MARK = re.compile(r"\[\d+\]")
 # Opening paragraphs without closing punctuation, such as "A project of X, 2024-2026".
 _PREAMBLE = re.compile(r"\A(?:.*\w\n\n(?=[A-Z]))+")
-_LIST_ITEM = re.compile(r"(?m)^ *(?:[-*•]|1[.)]) ")
+_LIST_ITEM = re.compile(r"(?m)^ *(?:[-*•▪●\u2013]|1[.)]) ")
 _LEVELS = {level: rank for rank, level in enumerate(EvidenceLevel)}
 
 
@@ -109,13 +111,18 @@ def _result_passages(box: CaseBox) -> list[str]:
 
 
 def short_result(box: CaseBox) -> str:
-    """Return a practice's whole result on one line, or nothing if that cannot be."""
+    """Return a practice's result on one line, or nothing if that cannot be."""
     text = whole_result(box)
     has_table = any(map(table_of, text.splitlines()))
-    # A footnote may qualify the result.
-    if has_table or _FOOTNOTE_MARK.search(text) or len(text) > LIMITS["evidence"]:
+    headings = bold_subheadings(box.content).intersection(text.splitlines())
+    line = on_one_line(text, headings)
+    # A footnote may qualify the result, and so may a heading such as "Expected".
+    is_qualified = _FOOTNOTE_MARK.search(line) or any(
+        map(_NOT_A_RESULT.search, headings)
+    )
+    if has_table or is_qualified or len(line) > LIMITS["evidence"]:
         return ""
-    return " ".join(text.split())
+    return line
 
 
 def _quote(box: CaseBox) -> str:
@@ -152,8 +159,12 @@ def lead_sentence(box: CaseBox) -> str:
     """Return a practice's summary, or else the opening of its description."""
     if box.content.summary:
         return box.content.summary
-    text = readable_text(box.content, "description")
+    text, *further = _between_subheadings(box) or [""]
     opening, *listed = _LIST_ITEM.split(_PREAMBLE.sub("", text), maxsplit=1)
+    if listed and not opening:
+        opening = on_one_line(text.partition("\n\n")[0])
+        further += listed
+        listed = []
     sentences = prose.sentences(_as_running_text(opening))
     if listed and not opening.rstrip().endswith((".", "!", "?")):
         del sentences[-1:]  # it only introduces the list
@@ -165,10 +176,19 @@ def lead_sentence(box: CaseBox) -> str:
     shown = [*takewhile(lambda each: each not in result, sentences[:_LEAD_SENTENCES])]
     while len(" ".join(shown)) > 2 * MAX_QUOTE_LENGTH:
         shown.pop()
-    is_cut = listed or not set(result).issuperset(sentences[len(shown) :])
+    is_cut = listed or further or not set(result).issuperset(sentences[len(shown) :])
     if shown and is_cut:
         shown.append(OMISSION)
     return " ".join(shown)
+
+
+def _between_subheadings(box: CaseBox) -> list[str]:
+    """Return the passages of a description that its bold subheadings divide."""
+    headings = bold_subheadings(box.content)
+    lines = readable_text(box.content, "description").split("\n")
+    groups = groupby(lines, lambda line: line in headings)
+    texts = ("\n".join(group) for is_heading, group in groups if not is_heading)
+    return [text.strip() for text in texts if text.strip()]
 
 
 def _as_running_text(text: str) -> str:

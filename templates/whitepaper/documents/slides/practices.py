@@ -24,6 +24,7 @@ from templates.whitepaper.documents.slides.texts import (
     labelled,
     note,
     paragraphs,
+    practice_paragraphs,
     speaker_notes,
 )
 
@@ -89,7 +90,7 @@ def _large_result(
     paper: Document, box: CaseBox, *, has_picture: bool
 ) -> list[Paragraph]:
     """Return the text of the result's box, or nothing if it would need small type."""
-    result = paragraphs(paper, highlights.whole_result(box), Style.LEAD)
+    result = practice_paragraphs(paper, box, highlights.whole_result(box), Style.LEAD)
     text = [Paragraph(_RESULTS, Style.DETAIL), *result]
     scale = best_scale(layouts.PRACTICES[has_picture, True].frames["Result"], text)
     return text if scale and scale >= _MIN_RESULT_SCALE else []
@@ -108,7 +109,7 @@ def _body(
         return layout, {"Text": text, "Result": large}
     layout = layouts.PRACTICES[has_picture, False]
     frame = layout.frames["Text"]
-    ending = labelled(paper, _RESULTS, result)
+    ending = _part(paper, box, _RESULTS, result)
     if not fits(frame, choices[-1] + ending):
         ending = labelled(paper, _RESULTS, SEE_PAPER)
     texts = [choice + ending for choice in choices]
@@ -122,18 +123,18 @@ def _descriptions(paper: Document, box: CaseBox) -> Iterator[list[Paragraph]]:
     """Yield ways to describe a practice, the fullest first."""
     content = box.content
     description = highlights.description_without_result(box)
-    problem = labelled(paper, LABELS["problem"], readable_text(content, "problem"))
+    problem = _part(paper, box, LABELS["problem"], readable_text(content, "problem"))
     excerpts = [
-        _approach(paper, f"{opening} {highlights.OMISSION}")
+        _approach(paper, box, f"{opening} {highlights.OMISSION}")
         for opening in reversed([*islice(_openings(description), _MAX_PARTS)])
         if len(opening) <= _MAX_EXCERPT and opening.split() != description.split()
     ]
     if problem and description:
-        yield problem + _approach(paper, description)
+        yield problem + _approach(paper, box, description)
         yield from (problem + excerpt for excerpt in excerpts)
     if summary := paragraphs(paper, content.summary):
         yield summary
-    yield _approach(paper, description)
+    yield _approach(paper, box, description)
     yield from excerpts
     yield [Paragraph(SEE_PAPER)]
 
@@ -149,12 +150,17 @@ def _openings(text: str) -> Iterator[str]:
         opening += "\n"
 
 
-def _approach(paper: Document, text: str) -> list[Paragraph]:
+def _part(paper: Document, box: CaseBox, label: str, text: str) -> list[Paragraph]:
+    lines = practice_paragraphs(paper, box, text)
+    return paragraphs(paper, label, Style.LABEL) + lines if lines else []
+
+
+def _approach(paper: Document, box: CaseBox, text: str) -> list[Paragraph]:
     """Return a description under its own subheadings, or else under its label."""
-    lines = paragraphs(paper, text)
-    headings = prose.subheadings([line.text for line in lines])
+    lines = practice_paragraphs(paper, box, text)
+    headings = prose.subheadings([line.text for line in paragraphs(paper, text)])
     if not headings:
-        return labelled(paper, LABELS["description"], text)
+        return _part(paper, box, LABELS["description"], text)
     return [
         line._replace(style=Style.LABEL) if line.text in headings else line
         for line in lines

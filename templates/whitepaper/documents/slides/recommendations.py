@@ -21,6 +21,7 @@ from templates.whitepaper.documents.slides.texts import (
     labelled,
     note,
     paragraphs,
+    practice_paragraphs,
     speaker_notes,
 )
 
@@ -152,7 +153,8 @@ def _evidence(
         facts = joined(words.reservations(box), words.place(content))
         name += paragraphs(paper, facts, Style.DETAIL)
         brief += name
-        full += name + paragraphs(paper, whole_result(box) or content.summary)
+        result = whole_result(box) or content.summary
+        full += name + practice_paragraphs(paper, box, result)
         more = []
         if rest := len(boxes) - count:
             further = wording.spelled(rest, "further practice")

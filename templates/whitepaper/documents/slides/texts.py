@@ -3,7 +3,8 @@
 import re
 
 from bot.domain.common.text import normalise_line
-from bot.domain.whitepaper.document import Document
+from bot.domain.practices.lists import bold_subheadings, with_bullets
+from bot.domain.whitepaper.document import CaseBox, Document
 from bot.domain.whitepaper.markup.titled_references import with_titles
 from templates.whitepaper.documents.amounts import unbreakable
 from templates.whitepaper.documents.slides.layouts import Paragraph, Style
@@ -19,6 +20,22 @@ def paragraphs(
     """Return a paragraph for each line of a text."""
     lines = map(normalise_line, _for_audience(paper, text or "").splitlines())
     return [Paragraph(unbreakable(line), style) for line in lines if line]
+
+
+def practice_paragraphs(
+    paper: Document, box: CaseBox, text: str, style: Style = Style.TEXT
+) -> list[Paragraph]:
+    """Return a practice's text with its bullets and subheadings."""
+    headings = bold_subheadings(box.content)
+    result = []
+    for line in with_bullets(text).splitlines():
+        if line.startswith("• "):
+            result += paragraphs(paper, line.removeprefix("• "), Style.BULLET)
+        else:
+            result += paragraphs(
+                paper, line, Style.LABEL if line in headings else style
+            )
+    return result
 
 
 def labelled(paper: Document, label: str, text: str | None) -> list[Paragraph]:
