@@ -131,6 +131,15 @@ def waiting_for_draft(inbox: Inbox) -> Post | None:
     return paragraph("\n".join(filter(None, (head, *lines, note))), accept, review)
 
 
+def waiting_for_first_draft(head: str, inbox: Inbox) -> Post:
+    """Offer to accept the practices without which the paper is empty."""
+    waiting = f"*{count(len(inbox.acceptable), 'practice')} waiting for your approval:*"
+    lines = (f"• {quoted_title(each)}" for each in inbox.acceptable[:_MAX_ITEMS])
+    accept = _accept_all("Accept and create draft", ACCEPT_AND_DRAFT, inbox)
+    review = buttons.button("Review", buttons.INBOX, inbox.sig_id)
+    return paragraph("\n".join([head, waiting, *lines]), accept, review)
+
+
 def accepted(
     total: int,
     refused: list[str],

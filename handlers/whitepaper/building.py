@@ -42,7 +42,9 @@ def remember_automatic_text(request: Request, paper: Document) -> None:
         request.run(automatic_text.remember, checksums=checksums)
 
 
-def start_in_channel(request: Request, job: Job, progress: Post) -> FileUpload:
+def start_in_channel(
+    request: Request, job: Job, progress: Post, *, says_where: bool = True
+) -> FileUpload:
     """Post in the group's channel, wherever the command was typed.
 
     In another channel, people outside the group could read the paper.
@@ -58,16 +60,21 @@ def start_in_channel(request: Request, job: Job, progress: Post) -> FileUpload:
         if refusal.is_temporary:
             raise
         raise UnavailableError(notices.paper_upload_failed(refusal.code)) from None
-    if request.channel != uploader.recipient and not job.earlier_message:
+    if says_where and request.channel != uploader.recipient and not job.earlier_message:
         request.reply(draft_views.posting_in_channel(uploader.recipient))
     return uploader
 
 
 def run_in_channel(
-    request: Request, job: Job, progress: Post, post: Callable[[FileUpload], None]
+    request: Request,
+    job: Job,
+    progress: Post,
+    post: Callable[[FileUpload], None],
+    *,
+    says_where: bool = True,
 ) -> None:
     """Post the paper in the group's channel; a failure replaces the progress."""
-    uploader = start_in_channel(request, job, progress)
+    uploader = start_in_channel(request, job, progress, says_where=says_where)
     request.run_guarded(
         lambda: post(uploader),
         lambda reason: uploader.show(draft_views.draft_failed(reason)),

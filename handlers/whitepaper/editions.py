@@ -13,6 +13,7 @@ from bot.domain.whitepaper.editions import (
     ExportFormat,
     PublicationKind,
     format_in_slack,
+    is_empty,
     names_version,
     parse_export_request,
     parse_publication,
@@ -30,7 +31,6 @@ from bot.slack.durable_jobs.job import Job
 from bot.slack.files import FileUpload
 from bot.slack.router import Request, Router
 from handlers.whitepaper.building import build, run_in_channel, upload_publication
-from templates import inbox as inbox_views
 from templates.common.files import UploadOutcome
 from templates.common.messages import Post, paragraph
 from templates.whitepaper import checks, coverage, editions
@@ -52,15 +52,16 @@ def bind(on: Router) -> None:
 
 
 def check_command(request: Request, _: str) -> None:
-    _check(request)
+    request.reply(checks.check_report(request.read(publishing.status)))
 
 
 def draft_command(request: Request, text: str) -> None:
     # Check permission before posting anything, so that a refusal stays private.
     snapshot, as_of = request.read(edition_service.load_snapshot)
     kind, numbers = parse_publication(text)
-    if names_version(text):
-        request.reply(draft_views.version_ignored())
+    if is_empty(snapshot, kind):
+        request.reply(draft_views.nothing_to_draft(snapshot, request.read(inbox.read)))
+        return
 
     def post_excerpt(uploader: FileUpload) -> None:
         from templates.whitepaper.documents import publications  # noqa: PLC0415 - not at the start
@@ -78,6 +79,7 @@ def draft_command(request: Request, text: str) -> None:
         )
         outcome = upload_publication(uploader, files, comment=kind.word)
         uploader.show(draft_views.publication_ready(kind, draft, outcome))
+        _send_notes(request, text)
 
     def save_and_post(uploader: FileUpload) -> None:
         draft = build(request, snapshot, as_of)
@@ -91,17 +93,28 @@ def draft_command(request: Request, text: str) -> None:
         is_first = not snapshot.editions or snapshot.editions[0].id == edition.id
         changes = "" if is_first else with_titles(edition.summary, snapshot)
         uploader.show(draft_views.draft_ready(draft, outcome, changes, error))
-        if pending := inbox_views.waiting_for_draft(request.read(inbox.read)):
-            request.reply(pending)
-        _check(request, limit=checks.PREVIEW)
+        check = draft_views.draft_check(
+            request.read(publishing.status), request.read(inbox.read)
+        )
+        _send_notes(request, text, check)
 
     post = save_and_post if kind is PublicationKind.REPORT else post_excerpt
     progress = draft_views.draft_started(snapshot)
-    request.run_job(lambda job: run_in_channel(request, job, progress, post))
+    request.run_job(
+        lambda job: run_in_channel(request, job, progress, post, says_where=False)
+    )
 
 
-def _check(request: Request, *, limit: int = checks.FULL_REPORT) -> None:
-    request.reply(checks.check_report(request.read(publishing.status), limit=limit))
+def _send_notes(request: Request, text: str, check: Sequence[Post] = ()) -> None:
+    """Send the one private message that follows a draft."""
+    notes = []
+    channel = str(request.caller.sig.channel_id)
+    if request.channel != channel:
+        notes.append(draft_views.posted_in_channel(channel))
+    if names_version(text):
+        notes.append(draft_views.version_ignored())
+    if notes or check:
+        request.reply(draft_views.as_one_message([*notes, *check]))
 
 
 def title_command(request: Request, title: str) -> None:

@@ -1,13 +1,22 @@
 """Progress and result messages for drafting, publishing and exporting the paper."""
 
+from collections.abc import Sequence
+from dataclasses import replace
+
+from bot.domain.inbox import Inbox
+from bot.domain.practices import IN_REVIEW
 from bot.domain.whitepaper import Edition, EditionState, Snapshot
+from bot.domain.whitepaper.coverage import Readiness
 from bot.domain.whitepaper.editions import ExportFormat, PublicationKind
-from bot.domain.whitepaper.selection import printable
+from bot.domain.whitepaper.selection import is_accepted, printable
+from templates import inbox as inbox_views
+from templates.common.buttons import command_button
 from templates.common.files import OutgoingFile, UploadOutcome
-from templates.common.messages import Post, paragraph, truncate_list
+from templates.common.messages import Post, fallback_text, paragraph, truncate_list
 from templates.common.text import mrkdwn
 from templates.common.typesetter import Replacement
 from templates.common.words import count, long_date
+from templates.whitepaper import checks
 from templates.whitepaper.documents.drafts import PaperDraft
 from templates.whitepaper.documents.export import file_name
 from templates.whitepaper.documents.pages import ExportedFile
@@ -23,6 +32,48 @@ def draft_started(snapshot: Snapshot) -> Post:
         f"Creating a draft of the white paper with {count(printed, 'practice')} and "
         f"{count(len(snapshot.printed_recommendations), 'recommendation')}…"
     )
+
+
+def nothing_to_draft(snapshot: Snapshot, inbox: Inbox) -> Post:
+    """Say what an empty paper lacks, with the button that resolves it."""
+    head = "There's nothing to include yet, so I haven't posted a draft."
+    if inbox.acceptable:
+        return inbox_views.waiting_for_first_draft(head, inbox)
+    reason = "The paper needs at least one practice."
+    step = ("Share a practice", "/practice new")
+    if printable(snapshot.practices, snapshot.paper.licence):
+        reason = "The accepted practices have been left out of the paper."
+        step = ("View outline", "/whitepaper outline")
+    elif any(practice.status in IN_REVIEW for practice in snapshot.practices):
+        reason = "A practice has to be reviewed and accepted first."
+        step = ("Review", "/practice review")
+    elif snapshot.ideas or any(map(is_accepted, snapshot.practices)):
+        reason = "No practice has its author's permission to publish yet."
+        step = ("View practices", "/practice list")
+    return paragraph(f"{head} {reason}", command_button(*step, inbox.sig_id, main=True))
+
+
+def draft_check(readiness: Readiness, inbox: Inbox) -> list[Post]:
+    """Return what a draft omits, and the main things to fix in it."""
+    waiting = inbox_views.waiting_for_draft(inbox)
+    # The check needn't ask for a practice while some are listed for approval.
+    practices = readiness.practices + len(inbox.submitted)
+    readiness = replace(readiness, practices=practices)
+    check = checks.check_report(readiness, limit=checks.PREVIEW)
+    return [waiting, check] if waiting else [check]
+
+
+def as_one_message(posts: Sequence[Post]) -> Post:
+    """Join the private notes on a draft."""
+    return Post(
+        text=fallback_text(*(post.text for post in posts)),
+        blocks=[block for post in posts for block in post.blocks],
+    )
+
+
+def posted_in_channel(channel: str) -> Post:
+    """Tell a user who asked elsewhere where to find the draft."""
+    return paragraph(f"You'll find the draft in <#{channel}>, the group's channel.")
 
 
 def version_ignored() -> Post:

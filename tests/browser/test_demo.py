@@ -111,7 +111,7 @@ def test_shared_practice_is_accepted_and_printed_in_paper(sign_in):
         chair.get_by_role("link", name=re.compile(r"white-paper-0\.2\.md")).click()
     paper = download.value.path().read_text("utf-8")
 
-    assert re.search(rf'^#+ {TITLE}.*id="p-25"', paper, re.MULTILINE)
+    assert re.search(rf"^#+ {TITLE} \(P-25\)$", paper, re.MULTILINE)
     assert "412 checks in 2025." in paper
 
 

@@ -15,6 +15,7 @@ from storage.tables import InboundRow
 from templates.imports.spreadsheets import SAVE
 
 from support.groups import TEAM, onboard
+from support.paper.scenarios_papers import write_outlook
 from support.processes import environment_of, wait_for
 from support.slack.fault_injection import CHANNEL, WRITERS
 
@@ -177,6 +178,7 @@ def test_table_is_imported_once(deployment, restart_bots, chair, rounds):
 
 def test_job_resumes_immediately_after_clean_shutdown(deployment, chair):
     bot = deployment.start()
+    write_outlook(deployment.database)
     deployment.slack.faults.latency(9, method="files.getUploadURLExternal")
     chair.command("/whitepaper", "draft", channel=CHANNEL)
     wait_for(lambda: deployment.query("SELECT key FROM job WHERE is_uploading"))

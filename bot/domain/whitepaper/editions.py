@@ -12,7 +12,8 @@ from bot.domain.common.references import RecordKind
 from bot.domain.common.text import normalise_line
 from bot.domain.whitepaper.arrangement import has_kind
 from bot.domain.whitepaper.document import CaseBox, Document, PrintedRecommendation
-from bot.domain.whitepaper.models import Edition, EditionState, Section
+from bot.domain.whitepaper.models import Edition, EditionState, Section, Snapshot
+from bot.domain.whitepaper.selection import printable
 
 # The file names of the generated charts.
 COVERAGE = "coverage.png"
@@ -207,6 +208,18 @@ def parse_publication(text: str) -> tuple[PublicationKind, tuple[int, ...]]:
 def names_version(text: str) -> bool:
     """Whether a request contains an edition's number, such as 1.0."""
     return _NUMBERED.search(text) is not None
+
+
+def is_empty(snapshot: Snapshot, kind: PublicationKind) -> bool:
+    """Whether a publication would have no practice, recommendation or written text."""
+    paper = snapshot.paper
+    if printable(snapshot.practices, paper.licence, left_out=paper.left_out):
+        return False
+    written = {s.key for s in paper.sections if s.has_words and s.is_protected}
+    if kind is not PublicationKind.REPORT:
+        written.intersection_update(_KEY_MESSAGE_SECTIONS)
+    has_text = written or snapshot.printed_recommendations
+    return kind is PublicationKind.BOOKLET or not has_text
 
 
 def key_message_sections(paper: Document) -> Sequence[Section]:

@@ -204,7 +204,7 @@ def test_practices_from_five_sources_reach_first_draft(empty):
         day.share_file(person, name, make(title, places[title]), title)
     day.type(chair, "/whitepaper", "draft")
     waiting = day.stage.ephemeral(chair, "5 practices waiting for your approval")
-    chair.press(waiting, "Accept and update draft")
+    chair.press(waiting, "Accept and create draft")
 
     paper = day.paper(*places)
     headings = [line for line in paper.splitlines() if line.startswith("#")]

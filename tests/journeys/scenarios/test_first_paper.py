@@ -5,7 +5,7 @@ import pytest
 from bot.domain.common.permissions import Role
 
 from support.groups import assign_role
-from support.paper.scenarios_papers import CHANNEL, draft
+from support.paper.scenarios_papers import CHANNEL, draft, write_outlook
 from support.slack.forms import messages_with, share_practice
 
 SENTENCE = "Regions should let vouchers be spent abroad."
@@ -42,6 +42,7 @@ def suffixes(message):
 
 
 def test_draft_is_one_message_and_check_sets_title(slack, convenor):
+    write_outlook(convenor.deps.db)
     chair = slack.person("UCHAIR")
     draft(slack, chair)
 

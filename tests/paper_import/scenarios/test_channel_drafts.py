@@ -12,7 +12,7 @@ from templates.whitepaper.documents.word_export.word import render_docx
 
 from support.paper.google_docs import through_google_docs
 from support.paper.printed_paper import paper as other_paper
-from support.paper.scenarios_papers import CHANNEL, draft
+from support.paper.scenarios_papers import CHANNEL, draft, write_outlook
 from support.paper.word_builder import WordBuilder, heading, para
 from support.paper.word_editor import WordEditor
 from support.slack.forms import messages_with
@@ -22,15 +22,16 @@ _ADDITION = "A sentence from the editor."
 
 @pytest.fixture
 def paper(slack, convenor):
+    write_outlook(convenor.deps.db)
     return draft(slack, slack.person("UCHAIR"))["md"]
 
 
 def edited_markdown(paper):
-    return re.sub(r"<!-- sig:end", rf"{_ADDITION}\n\g<0>", paper, count=1).encode()
+    return paper.replace("## Outlook\n", f"## Outlook\n\n{_ADDITION}\n").encode()
 
 
 def without_markers(paper):
-    return re.sub(rb"<!--.*?-->", b"", edited_markdown(paper))
+    return re.sub(rb"(?s)<!--.*?-->", b"", edited_markdown(paper))
 
 
 def edited_word(paper):
@@ -74,7 +75,7 @@ def test_draft_under_its_own_name_is_previewed_in_another_channel(slack, paper):
 @pytest.mark.slow
 def test_draft_with_a_broken_marker_gets_the_error(slack, paper):
     chair = slack.person("UCHAIR")
-    broken = re.sub(r"<!-- sig:end[^>]*>", "", paper, count=1)
+    broken = re.sub(r"<!-- sig:end[^>]*>", "", from_gfm(paper), count=1)
 
     chair.upload(CHANNEL, "final.md", broken.encode())
 

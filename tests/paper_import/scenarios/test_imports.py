@@ -8,6 +8,7 @@ from io import BytesIO
 import docx
 import pytest
 
+from bot.domain.whitepaper.markup.gfm import from_gfm
 from bot.services.whitepaper.sections import ensure_paper
 from storage.group import sigs
 from storage.whitepaper import papers as whitepaper
@@ -167,8 +168,9 @@ def test_conflict_modal_does_not_overwrite_newer_text(slack, convenor, paper):
 @pytest.mark.slow
 def test_broken_markers_are_rejected_with_line_numbers(slack, convenor, paper):
     chair = slack.person("UCHAIR")
+    marked = from_gfm(paper)
 
-    upload_draft(slack, chair, paper.replace("<!-- sig:end introduction -->\n", ""))
+    upload_draft(slack, chair, marked.replace("<!-- sig:end introduction -->\n", ""))
 
     slack.wait_until(
         lambda: messages_with(chair, CHANNEL, "import this file into the paper")

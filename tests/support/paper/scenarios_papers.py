@@ -1,5 +1,12 @@
 """Drafting the paper through Slack, for scenario tests."""
 
+from datetime import UTC, datetime
+
+from bot.services.whitepaper.sections import ensure_paper
+from storage.group import sigs
+from storage.whitepaper import sections
+
+from support.groups import TEAM
 from support.slack.forms import messages_with, share_practice
 
 CHANNEL = "CSIG"
@@ -7,6 +14,23 @@ CHANNEL = "CSIG"
 
 def files(person, channel=CHANNEL):
     return [file for message in person.messages(channel) for file in message.files]
+
+
+def write_outlook(db):
+    """Give the paper some text, since an empty one is not posted."""
+    with db.begin() as session:
+        sig = sigs.by_channel(session, TEAM, CHANNEL)
+        ensure_paper(session, sig)
+        stored = {s.section.key: s for s in sections.list_sections(session, sig.id)}
+        sections.write(
+            session,
+            stored["outlook"].id,
+            "We will look at prevention next.",
+            author_id=None,
+            reason="",
+            base_revision=stored["outlook"].section.revision,
+            now=datetime(2021, 1, 1, tzinfo=UTC),
+        )
 
 
 def accept_practice(slack, member, chair):

@@ -8,7 +8,7 @@ import pytest
 from bot.cli import whitepaper
 from bot.domain.whitepaper.editions import ExportFormat
 
-from support.paper.scenarios_papers import draft, files
+from support.paper.scenarios_papers import accept_practice, draft, files, write_outlook
 from support.slack.forms import STEP_1, STEP_2, messages_with, share_practice
 
 CHANNEL = "CSIG"
@@ -28,7 +28,7 @@ def test_draft_contains_submitted_text(slack, convenor):
 
     paper = draft(slack, chair)
 
-    visible = re.sub(r"&#(\d+);", lambda match: chr(int(match[1])), paper["md"])
+    visible = re.sub(r"\\(.)", r"\1", paper["md"])
     for value in (STEP_1 | STEP_2).values():
         if isinstance(value, str) and " " in value:
             assert all(line in visible for line in value.splitlines())
@@ -42,6 +42,7 @@ def test_draft_contains_submitted_text(slack, convenor):
 
 @pytest.mark.slow
 def test_unchanged_draft_reuses_edition(slack, convenor):
+    write_outlook(convenor.deps.db)
     member = slack.person("UMEMBER")
     chair = slack.person("UCHAIR")
     first = draft(slack, chair)
@@ -73,6 +74,7 @@ def test_member_is_refused_privately(slack, convenor):
 
 @pytest.mark.slow
 def test_cli_writes_same_bytes(slack, convenor, settings, tmp_path):
+    write_outlook(convenor.deps.db)
     chair = slack.person("UCHAIR")
     paper = draft(slack, chair)
 
@@ -89,6 +91,7 @@ def test_cli_writes_same_bytes(slack, convenor, settings, tmp_path):
 @pytest.mark.slow
 @pytest.mark.parametrize("private", [True, False])
 def test_draft_from_other_channel_goes_to_group_channel(slack, convenor, private):
+    write_outlook(convenor.deps.db)
     chair = slack.person("UCHAIR")
     slack.workspace.add_channel(
         id="CPRIVATE",
@@ -110,6 +113,7 @@ def test_draft_from_other_channel_goes_to_group_channel(slack, convenor, private
 
 @pytest.mark.slow
 def test_refused_upload_is_reported(slack, convenor, caplog):
+    write_outlook(convenor.deps.db)
     slack.installation.scopes.discard("files:write")
     chair = slack.person("UCHAIR")
 
@@ -124,6 +128,7 @@ def test_refused_upload_is_reported(slack, convenor, caplog):
 @pytest.mark.slow
 @pytest.mark.parametrize("method", ["chat.update", "files.completeUploadExternal"])
 def test_lost_slack_response_does_not_abort_draft(slack, convenor, method):
+    write_outlook(convenor.deps.db)
     chair = slack.person("UCHAIR")
     slack.faults.lose_answer(method=method)
 
@@ -136,6 +141,7 @@ def test_lost_slack_response_does_not_abort_draft(slack, convenor, method):
 
 @pytest.mark.slow
 def test_files_are_uploaded_without_chat_update(slack, convenor):
+    write_outlook(convenor.deps.db)
     slack.installation.methods_off.add("chat.update")
     chair = slack.person("UCHAIR")
 
@@ -145,6 +151,7 @@ def test_files_are_uploaded_without_chat_update(slack, convenor):
 
 
 def test_failure_replaces_progress_message(slack, convenor):
+    write_outlook(convenor.deps.db)
     chair = slack.person("UCHAIR")
     with convenor.deps.db.begin() as session:
         session.connection().exec_driver_sql("DROP TABLE edition")
@@ -175,7 +182,37 @@ def test_help_is_private(slack, convenor):
 
 def test_draft_says_that_it_ignores_a_version(slack, convenor):
     chair = slack.person("UCHAIR")
+    accept_practice(slack, slack.person("UMEMBER"), chair)
 
     chair.command("/whitepaper", "draft slides 1.0", channel=CHANNEL)
 
     slack.wait_until(lambda: messages_with(chair, CHANNEL, "ignored the version"))
+
+
+def test_empty_paper_is_not_posted_until_its_practice_is_accepted(slack, convenor):
+    chair = slack.person("UCHAIR")
+    share_practice(slack, slack.person("UMEMBER"), channel=CHANNEL)
+
+    chair.command("/whitepaper", "draft", channel=CHANNEL)
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "nothing to include"))
+
+    (notice,) = messages_with(chair, CHANNEL, "draft")
+    assert notice.ephemeral
+    chair.press(notice, "Accept and create draft")
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "*Edition 0.1*"))
+
+
+@pytest.mark.slow
+def test_one_private_message_makes_each_point_once(slack, convenor):
+    write_outlook(convenor.deps.db)
+    chair = slack.person("UCHAIR")
+    share_practice(slack, slack.person("UMEMBER"), channel=CHANNEL)
+    slack.workspace.add_channel(id="COTHER", name="other", members=["UCHAIR"])
+
+    chair.command("/whitepaper", "draft 1.0", channel="COTHER")
+    slack.wait_until(lambda: messages_with(chair, "COTHER", "Editor's check"))
+
+    (notes,) = chair.messages("COTHER")
+    for point in (f"<#{CHANNEL}", "ignored the version", "waiting for your approval"):
+        assert notes.text.count(point) == 1
+    assert "no accepted practices" not in notes.text

@@ -8,6 +8,7 @@ from support.paper.scenarios_papers import (
     draft,
     files,
     request_proof,
+    write_outlook,
 )
 from support.slack.forms import messages_with
 
@@ -20,6 +21,7 @@ def run_command(slack, person, text, expected):
 
 @pytest.mark.slow
 def test_changes_appear_in_draft_diff_and_history(slack, convenor):
+    write_outlook(convenor.deps.db)
     member = slack.person("UMEMBER")
     chair = slack.person("UCHAIR")
     draft(slack, chair)

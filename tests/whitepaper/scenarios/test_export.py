@@ -20,6 +20,7 @@ from templates.whitepaper.documents.word_export import word
 
 from support.groups import assign_role
 from support.paper.factories_paper import make_practice, make_snapshot
+from support.paper.scenarios_papers import write_outlook
 from support.slack.forms import messages_with
 
 CHANNEL = "CSIG"
@@ -81,6 +82,7 @@ def test_member_gets_every_format_by_dm(slack, convenor, edition):
 
 @pytest.mark.slow
 def test_cli_writes_same_bytes(slack, convenor, settings, tmp_path):
+    write_outlook(convenor.deps.db)
     chair = slack.person("UCHAIR")
     chair.command("/whitepaper", "draft", channel=CHANNEL)
     slack.wait_until(lambda: messages_with(chair, CHANNEL, "*Edition 0.1*"))
