@@ -150,6 +150,17 @@ def day(empty):
     return empty
 
 
+def test_three_commands_and_two_forms_give_a_paper(empty):
+    empty.set_up()
+    empty.type(empty.chair, "/practice")
+    values = {"title": "Calls", "what": "We call.", "where": "Malta", "result": "Good."}
+    empty.submit(empty.chair, "practice_idea", values | PUBLISH)
+
+    empty.type(empty.chair, "/whitepaper", "draft")
+
+    assert empty.paper("Calls (P-1)", "We call.").startswith("# ")
+
+
 def test_practices_from_five_sources_reach_first_draft(empty):
     day = empty
     chair = empty.chair
@@ -204,7 +215,7 @@ def test_practices_from_five_sources_reach_first_draft(empty):
         day.share_file(person, name, make(title, places[title]), title)
     day.type(chair, "/whitepaper", "draft")
     waiting = day.stage.ephemeral(chair, "5 practices waiting for your approval")
-    chair.press(waiting, "Accept and update draft")
+    chair.press(waiting, "Accept and create draft")
 
     paper = day.paper(*places)
     headings = [line for line in paper.splitlines() if line.startswith("#")]

@@ -150,3 +150,12 @@ def test_own_practice_waits_if_others_must_decide(slack, convenor, role, author)
     share(slack, slack.person(author))
 
     assert load_practice(convenor).status is PracticeStatus.SUBMITTED
+
+
+def test_empty_draft_does_not_offer_a_practice_for_the_group(slack, member, chair):
+    share(slack, member, "group")
+
+    chair.command("/whitepaper", "draft", channel=CHANNEL)
+
+    notice = wait_for(slack, chair, "nothing to include", "permission to publish")
+    assert buttons(notice) == {"View practices": "primary"}
