@@ -11,6 +11,7 @@ from support.meetings.scenarios_meetings import (
     run_command,
     seed_meeting,
 )
+from support.paper.scenarios_papers import write_outlook
 
 
 @pytest.fixture
@@ -81,7 +82,8 @@ def test_unknown_line_gets_three_buttons(slack, convenor, user, may_schedule):
     assert ("Schedule a meeting" in str(reply.blocks)) is may_schedule
 
 
-def test_preview_is_private_and_saves_no_edition(slack, chair):
+def test_preview_is_private_and_saves_no_edition(slack, convenor, chair):
+    write_outlook(convenor.deps.db)
     before = len(in_channel(chair, ""))
 
     chair.command("/whitepaper", "preview", channel=CHANNEL)
