@@ -80,10 +80,11 @@ def load_card(request: Request, number: int) -> Post:
 
 def supersede_command(request: Request, names: str) -> None:
     old, _, new = names.partition(" ")
+    new = new.strip().removeprefix("to ").removeprefix("with ")
     if not old:
         request.reply(decision_views.ASK_WHICH_DECISION)
-    elif not new.strip():
-        _open(request, supersedes=old)
+    elif len(new.split()) != 1:  # not a number, but the new wording or nothing
+        _open(request, text=new, supersedes=old)
     else:
         older = parse(old, RecordKind.DECISION)
         newer = parse(new, RecordKind.DECISION)

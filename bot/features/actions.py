@@ -45,7 +45,7 @@ _COMMANDS = (
             Wording("add, new, todo", _TASK),
             Wording("create", _NO_OBJECT + _TASK),
             Wording("assign", r"<@\S+ (?!to #?\d|to A-)\S+ \S"),
-            Wording("remind", r"(?:me|<@[^>]*>) to "),
+            Wording("remind, ask, tell", r"(?:me|<@[^>]*>) to "),
         ],
         use_case=creation.record,
         help=(
@@ -111,7 +111,8 @@ _COMMANDS = (
         wordings=[
             Wording("", "<@[^>]*>$"),
             Wording("", say.END),
-            Wording(f"{say.SHOW}, {say.CHANGE}, status, comment, note"),
+            Wording(f"{say.SHOW}, {say.CHANGE}, status"),
+            Wording("comment, comment on, note", note="Actions don't have comments."),
             Wording(say.FINISH.removeprefix("done, "), f"(?!{say.COMMENT})"),
             Wording(say.REMIND, note=_REMINDED),
         ],
@@ -122,7 +123,9 @@ _COMMANDS = (
     ),
     _operation(
         "/action done",
-        wordings=[Wording(say.FINISH, say.COMMENT, after="mark, set, update, status")],
+        wordings=[
+            Wording(say.FINISH, say.COMMENT, after="mark, set, update, status"),
+        ],
         use_case=action_commands.complete,
         help="mark it as done; you can add a link or a comment as evidence",
         intents=(
@@ -138,6 +141,10 @@ _COMMANDS = (
                 name="/action done …",
             ),
         ),
+    ),
+    Command(
+        "/action done",
+        wordings=[Wording("done", r"\D+ \D+$", request="done {}")],
     ),
     _operation(
         "/action start",

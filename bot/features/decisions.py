@@ -55,7 +55,7 @@ _COMMANDS = (
         "D-5",
         handler=decisions_handlers.supersede_command,
         takes=Takes.NUMBER_AND_TEXT,
-        wordings=[Wording(f"{say.CHANGE}, replace", say.END)],
+        wordings=[Wording(f"{say.CHANGE}, replace", f"{say.END}|to |with |:")],
         use_case=decisions.record,
         help="record a decision that replaces it; add D-8 to use an existing one",
         intents=(

@@ -1,6 +1,6 @@
 """Taking part by email."""
 
-from bot.domain.common.command_words import Takes
+from bot.domain.common.command_words import Takes, Wording
 from bot.features.base import Feature
 from bot.features.command import Command
 from bot.intents.catalogue import Effect, IntentSpec
@@ -13,6 +13,7 @@ _COMMANDS = (
         "/sig mail",
         handler=email_handlers.mail_command,
         takes=Takes.NOTHING,
+        wordings=[Wording("invite, add, remove", r"\S*\w@")],
         aliases=("email", "e-mail"),
         use_case=subscription_service.list_subscriptions,
         help="take part by email",

@@ -85,7 +85,8 @@ _COMMANDS = (
         takes=Takes.NUMBER,
         wordings=[
             Wording("", say.END),
-            Wording(f"{say.SHOW}, status, comment, comment on"),
+            Wording(f"{say.SHOW}, status"),
+            Wording("comment, comment on", note="Practices don't have comments."),
         ],
         use_case=practices.find,
         help="read a practice",

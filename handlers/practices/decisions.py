@@ -1,5 +1,6 @@
 """`/practice accept`, `reject`, `withdraw`, `supersede` and `reopen`."""
 
+import re
 from functools import partial
 
 from bot.domain.common.permissions import Permission
@@ -18,6 +19,8 @@ from handlers.practices.themes import with_suggestions
 from templates.common.messages import Post
 from templates.practices import buttons as practice_buttons
 from templates.practices import cards, modals, notifications
+
+_SEVERAL = re.compile(r"(?i)(?:P-?)?\d+(?:[ ,&]+(?:and )?(?:P-?)?\d+)+")
 
 
 def bind(on: Router) -> None:
@@ -47,6 +50,12 @@ def supersede_command(request: Request, text: str) -> None:
 
 
 def accept_command(request: Request, text: str) -> None:
+    names = re.findall(r"\d+", text) if _SEVERAL.fullmatch(text) else [text]
+    for each in names:
+        _accept_one(request, each)
+
+
+def _accept_one(request: Request, text: str) -> None:
     name, _, label_text = text.partition(" ")
     practice_id = find_practice(request, name).id
     label = parse_label(label_text)

@@ -42,7 +42,7 @@ _DESCRIBED = grammar(
 _QUESTION = re.compile(
     r"(?i)(?:what|which|who|when|where|how|is)"
     r"(?:(?:\W?s| is| are| do| did| has| have| many)\b[^.\n]{,60}|\b[^.\n]{,80}\?)"
-    r"|what I (?:have|need|must)\b.{,30}"
+    r"|what (?:I have|I need|I must|needs)\b.{,30}|(?:any|are there|do we).{,60}\?"
 )
 _MAX_WORDS = 8
 _DATE_LENGTH = 40
@@ -109,6 +109,8 @@ class Grammar:
                     return line
         if self._takes_content and is_question(text):
             return CommandLine(None, text, request=f"{self._command} {text}")
+        if self._takes_content and re.match(rf"{self._letter}-\d+:? [a-z]", text):
+            return CommandLine(None, text, request=text)  # "A-2 needs another week"
         return None
 
     def _splits(self, text: str) -> Iterator[_Split]:

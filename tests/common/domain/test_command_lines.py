@@ -64,6 +64,9 @@ def read(typed):
         ("/whitepaper generate", "draft", ""),
         ("/whitepaper draft preview", "preview", ""),
         ("/whitepaper show draft", "export", "pdf"),
+        ("/action ask <@U1> to book it", "", "<@U1> to book it"),
+        ("/sig invite ada@example.org", "mail", ""),
+        ("/decision change D-1 to We wait", "supersede", "D-1 to We wait"),
         ("/decision 5", "show", "D-5"),
         ("/sig new cluster Medtech", "clusters", "add Medtech"),
     ],
@@ -126,7 +129,15 @@ def test_owner_may_follow_the_task(line, expected):
 
 
 @pytest.mark.parametrize(
-    "typed", ["/action postpone 2 one week", "/action what I have to do"]
+    "typed",
+    [
+        "/action postpone 2 one week",
+        "/action what I have to do",
+        "/action A-2 need one more week",
+        "/action done with the survey",
+        "/practice what needs review",
+        "/practice anything about vouchers?",
+    ],
 )
 def test_line_is_answered_as_plain_words(typed):
     assert read(typed).request

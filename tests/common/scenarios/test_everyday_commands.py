@@ -93,3 +93,11 @@ def test_preview_is_private_and_saves_no_edition(slack, convenor, chair):
     assert len(in_channel(chair, "")) == before
     history = run_command(slack, chair, "/whitepaper", "history", "/whitepaper draft")
     assert "0.1" not in history.text
+
+
+def test_changed_decision_replaces_the_old_one(slack, chair):
+    open_form(slack, chair, "/decision", "We publish in May")
+    assert chair.submit().errors == {}
+
+    assert "D-1" in open_form(slack, chair, "/decision", "change 1 to We wait")
+    assert read_values(chair.view)["text"] == "We wait"

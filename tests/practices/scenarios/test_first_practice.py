@@ -159,3 +159,13 @@ def test_empty_draft_does_not_offer_a_practice_for_the_group(slack, member, chai
 
     notice = wait_for(slack, chair, "nothing to include", "permission to publish")
     assert buttons(notice) == {"View practices": "primary"}
+
+
+def test_two_practices_are_accepted_in_one_line(slack, convenor, member, chair):
+    share(slack, member)
+    share(slack, member)
+
+    chair.command("/practice", "approve 1 and 2", channel=CHANNEL)
+
+    wait_for(slack, chair, "P-2", "It will be in the next draft")
+    assert all(load_practice(convenor, number).is_printable for number in (1, 2))
