@@ -53,7 +53,7 @@ CONSENT = "practice_consent"
 NEWCOMER_VALUE = "practice_first_value"
 # Ends a button's value. The draft itself keeps no trace of the name.
 WITHOUT_AUTHOR = ":::1"
-AUTHOR_LEFT_OUT = "I left out the author's name and contact details."
+AUTHOR_LEFT_OUT = "I left out the author's details and any greeting or date."
 # Slack's limit for a plain text input
 # (https://docs.slack.dev/reference/block-kit/block-elements/plain-text-input-element).
 _RESULT_LIMIT = 3000
@@ -63,7 +63,7 @@ _CONTACTS_LIMIT = 300
 _DETAIL_LIMIT = 120
 _DETAILS = (
     *("organisation", "start", "end", "funding", "links"),
-    *("problem", "resources", "difficulties", "transfer"),
+    *("summary", "problem", "resources", "difficulties", "transfer"),
 )
 _ANSWERS = {
     "title": "a title",

@@ -11,6 +11,7 @@ from bot.domain.common.sentences import sentence_spans
 from bot.domain.common.text import normalise, normalise_line, shorten
 from bot.domain.practices.content import FIELDS, PracticeContent, Visibility
 from bot.domain.practices.excerpts import for_editing, with_chosen
+from bot.domain.practices.extraction.places import countries_in
 from bot.domain.practices.texts import (
     document_of,
     plain_document,
@@ -201,11 +202,12 @@ def _first_sentences(text: str, limit: int) -> str:
 def with_place(content: PracticeContent, where: str) -> PracticeContent:
     """Apply the country and place parsed from ``where``.
 
-    The country is unchanged if none is named.
+    The country is unchanged if none is named; a known town supplies a missing one.
     """
     if not where or where == place_of(content):
         return content
     country = next(iter(country_names.find_codes(where)), content.country)
+    country = country or min(countries_in(where), default=None)
     place, _, last = where.rpartition(",")
     if not country_names.is_country(last.strip()):
         place = where

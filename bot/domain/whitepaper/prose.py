@@ -200,6 +200,8 @@ def subheadings(lines: Sequence[str]) -> set[str]:
 
 
 def _is_heading_like(line: str) -> bool:
+    if line.startswith("We ") and line.endswith(":"):  # it introduces a list
+        return False
     # "We met with" is the start of a wrapped sentence.
     last_word = line.rpartition(" ")[2]
     return bool(_SUBHEADING.fullmatch(line)) and not _DANGLING.fullmatch(last_word)

@@ -254,6 +254,8 @@ def with_bold_subheadings(text: Markdown) -> Markdown:
     """Set in bold the subheadings that an author typed as plain lines."""
     lines = text.split("\n")
     headings = prose.subheadings(lines)
+    if lines[0].rstrip() in headings:  # it must not run into a label
+        lines = ["", "", *lines]
     for index, line in enumerate(lines):
         if line.rstrip() in headings:
             # With a bold colon, "Funding:" would be taken for the label of a field.

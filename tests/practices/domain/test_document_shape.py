@@ -6,6 +6,7 @@ from bot.domain.practices import PracticeContent
 from bot.domain.practices.extraction import extract_practice
 from bot.domain.practices.extraction.practice import divided, omitted_credits
 from bot.domain.practices.extraction.titles import with_labelled_title
+from bot.domain.practices.short_form import with_place
 from bot.domain.practices.texts import document_of
 
 BODY = "A nurse is on call by video for fourteen care homes."
@@ -71,6 +72,9 @@ def test_text_below_a_table_is_not_part_of_its_last_row():
         "## Contact information\n\nName: Ada Example\n\nEmail: ada@example.org",
         "From: Ada Example <ada@example.org>",
         "Best regards,\nAda",
+        "Thanks,\nAda",
+        "Thanks, Ada",
+        "Kind regards, Ada Example",
     ],
 )
 @pytest.mark.parametrize("layout", ["{credit}\n\n{body}", "{body}\n\n{credit}"])
@@ -101,6 +105,7 @@ def test_names_directly_below_the_title_are_its_authors():
         "Dr Ada Example trained the nurses.",
         "Written by nurses for nurses",
         "From: 2019",
+        "Thanks to Example Hospital",
     ],
 )
 def test_other_lines_are_kept(line):
@@ -143,3 +148,46 @@ def test_nested_list_keeps_its_levels():
     content = extract_practice(f"{BODY}\n• Homes:\n • small\n • large")
 
     assert [b.level for b in document_of(content, "description")] == [0, 0, 1, 1]
+
+
+@pytest.mark.parametrize(
+    "greeting", ["Hi all,", "Hi, here is our practice.", "Dear Bo,\n\nBelow is ours."]
+)
+def test_covering_note_is_left_out_and_reported(greeting):
+    text = f"{greeting}\n\nNight nurses\n\n{BODY}"
+
+    content = extract_practice(text)
+
+    assert (content.title, content.description) == ("Night nurses", BODY)
+    assert omitted_credits(text) == [" ".join(greeting.split())]
+
+
+@pytest.mark.parametrize("opening", ["Hi, we cut calls by 28%.", "Hello Nurse"])
+def test_greeting_with_content_is_kept(opening):
+    assert opening in str(extract_practice(f"{opening}\n\n{BODY}"))
+
+
+@pytest.mark.parametrize(
+    ("line", "summary"),
+    [("March 2026", ""), ("Care by video in small homes",) * 2],
+)
+def test_line_below_the_title_does_not_open_the_approach(line, summary):
+    content = extract_practice(f"# Nurses\n\n{line}\n\n## Our approach\n\n{BODY}")
+
+    assert (content.summary, content.description) == (summary, BODY)
+
+
+def test_authors_may_follow_the_kind_of_document():
+    text = f"# Case study\n\nAda Example & Bo Sample\n\n{BODY}"
+
+    assert extract_practice(text).description == BODY
+
+
+def test_no_heading_is_guessed_where_the_headings_are_marked():
+    text = f"# Nurses\n\n## Photos\n\n{BODY}\n\nOur first night\n\n{BODY}"
+
+    assert "**Our first night" not in extract_practice(text).description
+
+
+def test_known_town_gives_a_practice_its_country():
+    assert with_place(PracticeContent(), "Munich").country == "DE"

@@ -139,7 +139,7 @@ def test_title_is_extracted(opening):
     "opening",
     [
         "# Partners",
-        "Hi all,",
+        "Hi all, we have news",
         "Dear Ada",
         "https://example.org/night",
         "March 2021",

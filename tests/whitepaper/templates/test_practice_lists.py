@@ -121,3 +121,18 @@ def test_a_typed_list_is_a_list_in_every_publication(sentences):
     assert Paragraph("GPs save an hour a day", Style.BULLET) in shown
     assert Paragraph("Who, and how?", Style.LABEL) in shown
     assert RESULTS in [part.markdown for part in sections_of(box.content)]
+
+
+@pytest.mark.parametrize(
+    ("description", "printed"),
+    [
+        ("Our homes\n\nWe visit.", "\n\n**Our homes**\n\nWe visit."),
+        ("We changed this:\n\n- Visits\n- Calls", " We changed this:\n"),
+    ],
+)
+def test_label_is_not_followed_by_more_bold_words(description, printed):
+    practice = make_practice(description=description, formatted=("description",))
+
+    draft = build_draft(make_snapshot(practices=(practice,)), as_of=AS_OF)
+
+    assert printed in draft.markdown

@@ -11,9 +11,11 @@ from itertools import pairwise, takewhile
 
 from bot.domain.common.personal_data.contact_details import contact_details
 from bot.domain.practices.extraction.covers import is_byline, is_name
+from bot.domain.practices.extraction.facts import read_date
 from bot.domain.practices.extraction.outline import TextSection, as_text
 from bot.domain.practices.extraction.places import countries_in
 from bot.domain.practices.extraction.titles import names_person
+from bot.domain.practices.extraction.vocabulary import topic_of
 
 _TOPICS = {"author", "contact", "regards"}
 # What follows a name: a role, an organisation, an address or another name.
@@ -22,9 +24,24 @@ _BETWEEN_NAMES = re.compile(r",? (?:and|&) |, ")
 # "Written by Ada Example", up to the name.
 _BEFORE_NAME = re.compile(r"\w+(?: [a-zà-ÿ]+)?:? ")
 _TWO_WORDS = re.compile(r"(?!The |Our |An? )\S+ \S+")
+# "Hi all," and perhaps a sentence that only announces the text.
+_COVERING_NOTE = re.compile(
+    r"(?i)\s*+(?:hi|hello|hey|dear|good morning|hallo|bonjour)(?: \w+){,3}[,!]"
+    r"(?:\s+(?:here(?: is|.s)|please find|below is|attached is)"
+    r"[^.:\d\n]{,60}[.:]?)? *\n"
+)
+_THANKS = re.compile(r"(?i)(?:many )?thanks|thank you|cheers|best|br")
 _MAX_LINE_LENGTH = 200
 # A longer line under "Contact" or a signature is the start of the text again.
 _MAX_DETAIL_WORDS = 8
+
+
+def split_covering_note(text: str) -> tuple[list[str], str]:
+    """Return a message's greeting, if it has one, and the text below it."""
+    note = _COVERING_NOTE.match(text)
+    if note is None:
+        return [], text
+    return [" ".join(note[0].split())], text[note.end() :]
 
 
 def split_credits(
@@ -34,14 +51,18 @@ def split_credits(
     credit_lines: list[str] = []
     kept: list[TextSection] = []
     sections = [section for section in sections if section.text]
-    authors = _unlabelled_authors(sections) if has_title else None
+    authors = _unlabelled_byline(sections, has_title=has_title)
     for above, section in pairwise([TextSection(), *sections]):
         if above.topic in _TOPICS and names_person(section):
             credit_lines.append(section.text)
             continue
         labelled, rest = _split_labelled(section)
         lines = (rest.heading, *rest.lines)
-        bylines = [line for line in lines if line == authors or _is_byline(line)]
+        bylines = [
+            line
+            for line in lines
+            if line == authors or _is_byline(line) or _is_signature(line)
+        ]
         credit_lines += [*labelled, *bylines]
         if rest.heading in bylines:
             rest = rest.without_heading()
@@ -52,7 +73,7 @@ def split_credits(
 
 def _split_labelled(section: TextSection) -> tuple[list[str], TextSection]:
     """Split a section such as "Author" after the lines that describe the person."""
-    if section.topic not in _TOPICS:
+    if section.topic not in _TOPICS and not _is_sign_off(section.heading):
         return [], section
     details = [*takewhile(_is_detail, section.lines)]
     if not section.level:  # a label has only its own line
@@ -63,6 +84,19 @@ def _split_labelled(section: TextSection) -> tuple[list[str], TextSection]:
         return [], section
     rest = replace(section.without_heading(), lines=section.lines[len(details) :])
     return [" ".join(replace(section, lines=details).text.split())], rest
+
+
+def _is_sign_off(words: str) -> bool:
+    """Whether the words are like "Thanks,", which the sender's name follows."""
+    is_known = (
+        _THANKS.fullmatch(words.removesuffix(",")) or topic_of(words) == "regards"
+    )
+    return bool(is_known) and words.endswith(",")
+
+
+def _is_signature(line: str) -> bool:
+    words, comma, name = line.partition(",")
+    return name.istitle() and _is_sign_off(words + comma)
 
 
 def _is_detail(line: str) -> bool:
@@ -105,16 +139,24 @@ def _has_only_names(line: str, text: str) -> bool:
     return ordinary_words <= {"and"} and not countries_in(line)
 
 
-def _unlabelled_authors(sections: Sequence[TextSection]) -> str | None:
-    """Return the line below the title, if it is nothing but people's names."""
+def _unlabelled_byline(
+    sections: Sequence[TextSection], *, has_title: bool
+) -> str | None:
+    """Return the line below the title, if it has nothing but names or a date."""
     if not sections:
         return None
     first, *others = sections
+    if first.topic == "kind" and first.level:  # "Case study" in place of a title
+        first = first.without_heading()
+        if not first.body and others:
+            first = others.pop(0)
+    elif not has_title:
+        return None
     # A heading in title case can look like a name.
-    is_one_of_several = first.has_heading and any(
-        s.level == first.level for s in others
-    )
-    if first.topic or first.is_marked or is_one_of_several:
+    headings = [other for other in others if other.has_heading]
+    has_peers = headings and not any(other.is_marked for other in headings)
+    if first.topic or first.is_marked or (first.has_heading and has_peers):
         return None
     line = first.text.partition("\n")[0]
-    return line if _has_only_names(line, as_text(sections)) else None
+    is_date = line == first.text and len(line) <= _MAX_LINE_LENGTH and read_date(line)
+    return line if is_date or _has_only_names(line, as_text(sections)) else None

@@ -38,12 +38,17 @@ def as_document(sections: Sequence[TextSection]) -> RichDocument:
 
     A heading is a bold paragraph, and a table is a paragraph of ``| a | b |`` lines.
     """
-    return tidy(block for section in sections for block in _blocks(section))
+    # Among marked headings, a short line is a caption or the like.
+    guesses = not any(section.is_marked for section in sections)
+    return tidy(
+        block for section in sections for block in _blocks(section, guesses=guesses)
+    )
 
 
-def _blocks(section: TextSection) -> Iterator[RichBlock]:
+def _blocks(section: TextSection, *, guesses: bool) -> Iterator[RichBlock]:
     lines = section.lines
-    if section.has_heading or (section.level and section.topic):
+    is_heading = section.has_heading if guesses else section.is_marked
+    if is_heading or (section.level and section.topic):
         yield _heading(section.heading)
     elif section.heading:
         lines = section.text.split("\n")

@@ -5,13 +5,14 @@ text under its label, which then leaves the description. When in doubt a field s
 empty, and the text stays in the description. Only the author's name is left out.
 """
 
+import re
 from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.domain.common.sentences import split
 from bot.domain.practices.content import FORMATTABLE, PracticeContent
 from bot.domain.practices.extraction import facts, places, sentences
-from bot.domain.practices.extraction.credits import split_credits
+from bot.domain.practices.extraction.credits import split_covering_note, split_credits
 from bot.domain.practices.extraction.formatting import as_document, has_structure
 from bot.domain.practices.extraction.outline import TextSection, as_text, sections_of
 from bot.domain.practices.extraction.titles import split_title
@@ -22,6 +23,8 @@ from bot.domain.practices.validation import LIMITS
 _TEXT_FIELDS = ("evidence", "difficulties", "transfer", "resources")
 _PROBLEM = {"background", "problem"}
 _BACKGROUND = {*_PROBLEM, "aside"}
+# Four or more words on one line, which is neither a sentence nor a labelled fact.
+_SUBTITLE = re.compile(r"\w[^\s:|]*+(?: [^\s:|]++){3,}(?<!\.)")
 # Only this many characters are searched for a result; a practice is much shorter.
 _SEARCH_LIMIT = 60_000
 
@@ -31,6 +34,7 @@ def extract_practice(text: str) -> PracticeContent:
 
     The description is not cut, so it may be longer than its limit.
     """
+    _, text = split_covering_note(text)
     title, sections = split_title(sections_of(text))
     links = facts.links([s for s in sections if s.topic not in _BACKGROUND])
     _, sections = split_credits(sections, has_title=bool(title))
@@ -46,7 +50,8 @@ def extract_practice(text: str) -> PracticeContent:
         funding=facts.funding(sections, country=country),
         links=links,
     )
-    rest = [section for section in sections if not facts.is_held_by(content, section)]
+    content, rest = _move_subtitle(content, sections)
+    rest = [section for section in rest if not facts.is_held_by(content, section)]
     content, rest = _move_parts(content, rest)
     if not content.evidence:
         content = replace(content, evidence=_result(sections))
@@ -57,13 +62,15 @@ def extract_practice(text: str) -> PracticeContent:
 
 def omitted_credits(text: str) -> list[str]:
     """Return the lines that ``extract_practice`` leaves out, as they name people."""
+    greeting, text = split_covering_note(text)
     title, sections = split_title(sections_of(text))
     credit_lines, _ = split_credits(sections, has_title=bool(title))
-    return credit_lines
+    return greeting + credit_lines
 
 
 def undivided(text: str) -> PracticeContent:
     """Return a text's title, and all the rest but its author as the description."""
+    _, text = split_covering_note(text)
     title, sections = split_title(sections_of(text))
     _, sections = split_credits(sections, has_title=bool(title))
     return _with_text(PracticeContent(title=title), "description", sections)
@@ -71,14 +78,15 @@ def undivided(text: str) -> PracticeContent:
 
 def divided(content: PracticeContent) -> PracticeContent:
     """Divide a document that was pasted into the form among the empty fields."""
-    sections = sections_of(readable_text(content, "description"))
+    greeting, text = split_covering_note(readable_text(content, "description"))
+    sections = sections_of(text)
     title, below_title = split_title(sections)
     has_title = title == content.title
     credit_lines, sections = split_credits(
         below_title if has_title else sections, has_title=has_title
     )
     moved, rest = _move_parts(content, sections)
-    if not as_text(rest) or (moved == content and not credit_lines):
+    if not as_text(rest) or (moved == content and not greeting + credit_lines):
         return content
     return _with_text(moved, "description", _without_announcements(rest))
 
@@ -97,6 +105,19 @@ def mentions_result(text: str) -> bool:
     main = (s.body for s in sections_of(text) if s.topic not in {"plan", *_BACKGROUND})
     prose = sentences.about_the_practice("\n".join(main)[:_SEARCH_LIMIT])
     return bool(sentences.results(prose, LIMITS["evidence"]))
+
+
+def _move_subtitle(
+    content: PracticeContent, sections: list[TextSection]
+) -> tuple[PracticeContent, list[TextSection]]:
+    """Keep a subtitle below its title, as the summary, when the parts are reordered."""
+    first, *rest = [section for section in sections if section.text] or [TextSection()]
+    is_subtitle = not first.topic and _SUBTITLE.fullmatch(first.text)
+    fits = len(first.text) <= LIMITS["summary"]
+    has_parts = rest and rest[0].topic and any(part.topic == "what" for part in rest)
+    if content.title and is_subtitle and fits and has_parts:
+        return replace(content, summary=first.text), rest
+    return content, sections
 
 
 def _move_parts(
