@@ -28,6 +28,7 @@ from support.exchange.exchange_files import (
     find_record,
     import_errors,
     import_json,
+    read_errors,
 )
 from support.exchange.exchange_full import full_group
 from support.exchange.exchange_small import (
@@ -224,26 +225,31 @@ def test_import_accepts_bom_utf16_and_crlf(sqlite_database, corpus, encoding):
 
 
 @pytest.mark.parametrize(("corrupt", "expected"), BROKEN.values(), ids=BROKEN)
-def test_errors_name_record_field_and_reason(
-    sqlite_database, corpus, corrupt, expected
-):
+def test_errors_name_record_field_and_reason(corpus, corrupt, expected):
     corrupt(corpus)
 
-    errors = import_errors(sqlite_database, corpus)
+    errors = read_errors(corpus)
 
     for reason in expected:
         assert any(problem.startswith(reason) for problem in errors), errors
+
+
+def test_import_is_rejected_with_the_same_errors(sqlite_database, corpus):
+    corrupt, _ = BROKEN["empty after normalising"]
+    corrupt(corpus)
+
+    assert import_errors(sqlite_database, corpus) == read_errors(corpus)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("corrupt", "expected"), BROKEN_FORM_FIELDS.values(), ids=BROKEN_FORM_FIELDS
 )
-def test_fields_are_validated_like_their_forms(sqlite_database, corrupt, expected):
+def test_fields_are_validated_like_their_forms(corrupt, expected):
     group = full_group()
     corrupt(group)
 
-    (problem,) = import_errors(sqlite_database, group)
+    (problem,) = read_errors(group)
 
     assert problem.startswith(expected)
 
@@ -398,12 +404,12 @@ HOSTILE = [
 
 @pytest.mark.slow
 @pytest.mark.parametrize("case", BROKEN_PARTS.values(), ids=BROKEN_PARTS)
-def test_errors_in_nested_records_are_reported(sqlite_database, case):
+def test_errors_in_nested_records_are_reported(case):
     group = full_group()
     corrupt, prefix, reason = part_case(case)
     corrupt(group)
 
-    errors = import_errors(sqlite_database, group)
+    errors = read_errors(group)
 
     assert any(error.startswith(prefix) and reason in error for error in errors), errors
 

@@ -30,6 +30,7 @@ from support.exchange.exchange_files import (
     find_record,
     import_errors,
     import_json,
+    read_errors,
     seed_database,
 )
 from support.exchange.exchange_full import (
@@ -370,13 +371,20 @@ def test_older_file_does_not_reschedule_held_meeting(database, corpus):
         ),
     ],
 )
-def test_invalid_meeting_field_is_reported(sqlite_database, change, expected):
+def test_invalid_meeting_field_is_reported(change, expected):
     group = full_group()
     find_record(group, "meetings", MEETING).update(change)
 
-    (problem,) = import_errors(sqlite_database, group)
+    (problem,) = read_errors(group)
 
     assert problem.startswith(f"meetings[11] {MEETING}: {expected}")
+
+
+def test_invalid_meeting_is_not_imported(sqlite_database):
+    group = full_group()
+    find_record(group, "meetings", MEETING).update(sequence=-1)
+
+    assert import_errors(sqlite_database, group) == read_errors(group)
 
 
 @pytest.mark.parametrize(

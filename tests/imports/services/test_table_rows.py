@@ -13,11 +13,14 @@ from typer.testing import CliRunner
 from bot.cli import application as cli
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.files import tables
+from bot.domain.imports import meetings as imported_meetings
+from bot.domain.imports.spreadsheets.rows import RowReader
 from bot.services.imports.spreadsheets import apply_plan
+from bot.settings import DEFAULT_ZONE
 from bot.uploads import spreadsheets, workbooks
 from templates.imports.spreadsheets import plain_text
 
-from support.exchange.sample_tables import bytes_of, to_file, workbook
+from support.exchange.sample_tables import bytes_of, tables_of, to_file, workbook
 
 OUTLOOK = (
     "Subject,Start Date,Start Time,End Date,End Time,All day event,Reminder on/off,"
@@ -42,10 +45,10 @@ def plan(db, clock, chair):
 @pytest.mark.parametrize(
     ("text", "starts_at", "minutes"),
     [
-        ("Date;Time (UTC)\n16.6.2027;14:00", "2027-06-16 16:00", 90),
-        ("Date;Time;Time zone\n16.6.2027;14:00;EET", "2027-06-16 13:00", 90),
-        ("All times are UK time\nDate;Time\n16.6.2027;9:00", "2027-06-16 10:00", 90),
-        ("Date;Time\n16.6.2027;23:00 UTC", "2027-06-17 01:00", 90),
+        ("Date;Time (UTC)\n16.6.2027;14:00", "2027-06-16 16:00", None),
+        ("Date;Time;Time zone\n16.6.2027;14:00;EET", "2027-06-16 13:00", None),
+        ("All times are UK time\nDate;Time\n16.6.2027;9:00", "2027-06-16 10:00", None),
+        ("Date;Time\n16.6.2027;23:00 UTC", "2027-06-17 01:00", None),
         ("Date;End;Start\n16.6.2027;11:00;09:00", "2027-06-16 09:00", 120),
         ("Datum;Von;Bis\n16.6.2027;9:00;9:45", "2027-06-16 09:00", 45),
         (
@@ -54,26 +57,38 @@ def plan(db, clock, chair):
             60,
         ),
         ("Title;Start;End\nA;16.6.2027 23:00;17.6.2027 01:00", "2027-06-16 23:00", 120),
-        ("Meeting;Date;Time\nA;46461;0.583333", "2027-03-15 14:00", 90),
-        ("Meeting;Date\nA;46461.375", "2027-03-15 09:00", 90),
+        ("Meeting;Date;Time\nA;46461;0.583333", "2027-03-15 14:00", None),
+        ("Meeting;Date\nA;46461.375", "2027-03-15 09:00", None),
         ("Date;Time;Minutes\n14./15.06.2027;10:00;10", "2027-06-14 10:00", 10),
-        ("Date;Time\n30 December - 2 January 2028;10:00", "2027-12-30 10:00", 90),
-        ("Date;Time\r16.6.2027;14:00\r", "2027-06-16 14:00", 90),
+        ("Date;Time\n30 December - 2 January 2028;10:00", "2027-12-30 10:00", None),
+        ("Date;Time\r16.6.2027;14:00\r", "2027-06-16 14:00", None),
         (
             "Summary;Start;End;Location\nA;20270616T120000Z;20270616T130000Z;Zoom",
             "2027-06-16 14:00",
             60,
         ),
-        ("Réunion;Date\nA;4 juin 2027 à 14h", "2027-06-04 14:00", 90),
+        ("Réunion;Date\nA;4 juin 2027 à 14h", "2027-06-04 14:00", None),
         (OUTLOOK, "2027-03-15 14:00", 90),
     ],
 )
-def test_meeting_start_and_duration_are_parsed(plan, text, starts_at, minutes):
-    (row,) = plan(text).rows()
+def test_meeting_start_and_duration_are_parsed(clock, text, starts_at, minutes):
+    (table,) = tables_of(text.encode())
+    (row,) = table.rows
+    reader = RowReader(table, row, clock().date())
+
+    values = imported_meetings.read(reader, zone=DEFAULT_ZONE)
+
+    assert f"{values['day']} {values['time']}" == starts_at
+    assert values.get("duration") == (str(minutes) if minutes else None)
+
+
+@pytest.mark.parametrize(("end", "minutes"), [("", "90"), ("14:45", "45")])
+def test_meeting_is_planned_in_the_groups_zone(plan, end, minutes):
+    (row,) = plan(f"Date;Start (UTC);End\n16.6.2027;14:00;{end}").rows()
 
     assert row.refusal == ""
-    assert f"{row.values['day']} {row.values['time']}" == starts_at
-    assert row.values["duration"] == str(minutes)
+    assert (row.values["day"], row.values["time"]) == ("2027-06-16", "16:00")
+    assert row.values["duration"] == minutes
 
 
 def test_outlook_teams_meeting_is_online_with_join_link(plan):

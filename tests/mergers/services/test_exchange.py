@@ -18,7 +18,12 @@ from support.danish_merger import (
     merge,
     undo,
 )
-from support.exchange.exchange_files import export_json, import_errors, import_json
+from support.exchange.exchange_files import (
+    export_json,
+    import_errors,
+    import_json,
+    read_errors,
+)
 
 
 @pytest.fixture
@@ -156,12 +161,18 @@ def make_record(predecessor, successor, **changes):
         ),
     ],
 )
-def test_invalid_record_is_rejected_with_reason(sqlite_database, records, reason):
+def test_invalid_record_is_rejected_with_reason(records, reason):
     value = export_data() | {"successions": records}
 
-    problems = import_errors(sqlite_database, value)
+    problems = read_errors(value)
 
     assert any(reason in problem for problem in problems), json.dumps(problems)
+
+
+def test_invalid_record_is_not_imported(sqlite_database):
+    value = export_data() | {"successions": [make_record("mtic", "mtic")]}
+
+    assert import_errors(sqlite_database, value) == read_errors(value)
 
 
 @pytest.mark.slow

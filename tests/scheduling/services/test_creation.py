@@ -10,6 +10,7 @@ from hypothesis import strategies as st
 from sqlmodel import select
 
 from bot.domain.common.errors import InvalidInputError, NotAllowedError
+from bot.domain.common.form_input import FormReader
 from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Role
 from bot.domain.group.clusters import Cluster
@@ -17,6 +18,7 @@ from bot.domain.group.models import Sig
 from bot.domain.meetings import MeetingStatus
 from bot.domain.meetings.recurrence import OnHoliday
 from bot.domain.meetings.views import MeetingFilter
+from bot.domain.scheduling.planning import read_schedule
 from bot.domain.scheduling.views import HolidayChoice
 from bot.services.meetings import queries as meeting_queries
 from bot.services.meetings.calendars import announced_at
@@ -283,18 +285,34 @@ def test_single_meeting_has_no_series(database, chair, sig):
             "day",
             "12 January isn't the last Tuesday of the month.",
         ),
-        (
-            {"skip_months": [str(n) for n in range(1, 13)]},
-            "repeats",
-            "These settings don't produce any meetings.",
-        ),
         ({"holiday_countries": ["ZZ"]}, "holiday_countries", "list"),
         ({"reminders": ["7"]}, "reminders", "list"),
         ({"ahead": "13"}, "ahead", "from 1 to 12"),
         ({"title": ""}, "title", "title"),
     ],
 )
-def test_invalid_form_reports_field_error(sqlite_database, values, field, message):
+def test_invalid_form_reports_field_error(values, field, message):
+    form = FormReader(FORM | values)
+    read_schedule(form, now=NOW)
+
+    with pytest.raises(InvalidInputError) as caught:
+        form.raise_errors()
+
+    assert message in caught.value.fields[field]
+
+
+@pytest.mark.parametrize(
+    ("values", "field", "message"),
+    [
+        ({"day": "2020-12-19"}, "day", "That time has passed:"),
+        (
+            {"skip_months": [str(n) for n in range(1, 13)]},
+            "repeats",
+            "These settings don't produce any meetings.",
+        ),
+    ],
+)
+def test_invalid_form_schedules_nothing(sqlite_database, values, field, message):
     sig = add_group(sqlite_database)
     chair = add_caller(sqlite_database, sig, Role.CHAIR)
 

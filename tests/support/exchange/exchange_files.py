@@ -6,6 +6,9 @@ from datetime import UTC, datetime
 import pytest
 
 from bot.domain.common.errors import ImportRejectedError
+from bot.domain.common.files.json_files import decode
+from bot.domain.exchange.documents import ExchangeDocument
+from bot.domain.exchange.parsing import read
 from bot.services import exchange
 from storage.group import sigs
 
@@ -51,6 +54,13 @@ def import_errors(database, value):
     with database.read() as session:
         assert sigs.all_sigs(session) == before
     return list(caught.value.problems)
+
+
+def read_errors(value):
+    """Return the errors in a file for a new group, without a database."""
+    raw = decode(json.dumps(value).encode())
+    _, problems, _ = read(raw, ExchangeDocument(), today=clock().date())
+    return list(problems)
 
 
 def find_record(value, name, key):

@@ -8,6 +8,7 @@ from bot.domain.practices import PracticeStatus
 from bot.domain.practices.short_form import ShortFormAnswers
 from bot.domain.whitepaper.assembly import assemble
 from bot.domain.whitepaper.editors_check.checks import PaperProblem, check
+from bot.domain.whitepaper.editors_check.country_lists import wrong_origins
 from bot.domain.whitepaper.markup.markers import Region, split_regions, with_bodies
 from bot.domain.whitepaper.models import SUMMARY
 from bot.domain.whitepaper.paper_import.conflicts import (
@@ -583,11 +584,19 @@ def test_countries_in_a_reworded_opening_are_checked(paper, opening, total):
         ("In the first edition, our cases came from Spain and Portugal.", 0),
     ],
 )
-def test_countries_are_checked_in_any_section(paper, sentence, total):
-    paper.add(replace(DAY_LINE, country="IT", nuts=None))
-    paper.write("introduction", f"Hello.\n\n{sentence}")
+def test_wrong_list_of_countries_is_found(sentence, total):
+    found = wrong_origins(sentence, {"EE", "LV", "IT"}, set())
 
-    assert len(findings(paper, PaperProblem.WRONG_COUNTRIES)) == total
+    assert len(list(found)) == total
+
+
+def test_countries_are_checked_in_any_section(paper):
+    right = "Our examples come from Estonia, Latvia and Italy."
+    wrong = "The practices are drawn from Estonia and Latvia."
+    paper.add(replace(DAY_LINE, country="IT", nuts=None))
+    paper.write("introduction", f"{right}\n\n{wrong}")
+
+    assert len(findings(paper, PaperProblem.WRONG_COUNTRIES)) == 1
 
 
 def test_both_totals_are_recounted_if_the_countries_were_cut(paper):

@@ -1,0 +1,86 @@
+"""Which entries under a template's labels count as decisions and actions."""
+
+from datetime import UTC, datetime
+
+import pytest
+
+from bot.domain.group.owners import OwnerIndex
+from bot.domain.minutes.notes import parse_notes
+from bot.domain.minutes.notes.template.places import introduction
+
+from support.factories import make_member
+
+START = datetime(2027, 2, 12, 13, tzinfo=UTC)
+MEMBERS = (
+    make_member(1, display_name="Anna Tamm"),
+    make_member(2, display_name="Piet Sousa"),
+)
+TEMPLATE = f"""{introduction(START)}
+
+## Item 1: Licence
+
+**Notes:**
+
+**Decision:**
+
+**Action:**
+"""
+
+
+def ticked(label, words):
+    text = TEMPLATE.replace(f"**{label}:**", f"**{label}:** {words}")
+    notes = parse_notes(text, held_on=START.date(), group=OwnerIndex(MEMBERS, ()))
+    decisions = [each for each in notes.decisions if each.selected]
+    stated = [each for each in notes.actions if each.selected or each.is_done]
+    actions = [each for each in stated if not each.is_suggestion]
+    return [each.text for each in decisions + actions]
+
+
+def test_clear_text_is_ticked():
+    assert ticked("Decision", "We go to Porto") == ["We go to Porto"]
+    assert ticked("Action", "Anna to send the map") == ["Send the map"]
+
+
+@pytest.mark.parametrize(
+    ("label", "words"),
+    [
+        ("Decision", "none"),
+        ("Decision", "No decision was taken."),
+        ("Decision", "\n\nThe room was cold."),
+        ("Decision", "~~We change lab.~~"),
+        ("Decision", "We will go to Porto\n\nonly if the grant is approved."),
+        ("Action", "Anna or Piet to chair the workshop"),
+        ("Action", "Piet book the bus 25.3."),
+        ("Action", "piet make new excel until 25.3., anna check it until 30.3."),
+        ("Action", "Piet to prepare slides for the field day on 20 June"),
+        ("Decision", "we not decide yet"),
+        ("Decision", "to be discussed in March"),
+        ("Decision", "The group couldn't agree on a venue"),
+        ("Decision", "still open"),
+        ("Decision", "we come back to this in May"),
+        ("Decision", "Anna proposes to raise the fee"),
+        ("Action", "Anna will not send the slides"),
+        ("Action", "Anna is on holiday until 3 May"),
+        ("Action", "Anna asks Piet to call the lab"),
+        ("Decision", "There were no decisions."),
+        ("Decision", "Same as above"),
+        ("Action", "Anna to send the map before the 20 April workshop, by 1 March"),
+        ("Action", "Anna to send the map by Friday or Monday to the school"),
+        ("Decision", "we dont decide"),
+        ("Decision", "next time"),
+        ("Action", "Piet already ordered the cages"),
+        ("Action", "Piet: ordered the cages"),
+        ("Decision", "Maybe we go to Porto"),
+        ("Decision", "approved"),
+        ("Decision", "not discussed, no time"),
+        ("Action", "everyone except Piet to send photos"),
+        ("Decision", "TBD next time"),
+        ("Action", "same as last month"),
+        ("Action", "Anna"),
+        ("Action", "Anna can't, so Piet calls the school"),
+        ("Action", "Anna makes the map; Piet takes photos by Friday"),
+        ("Notes", "A-1 is done.\n\n- Anna will pay by 3 May\n\nRESOLVED that we pay."),
+    ],
+)
+def test_doubtful_text_is_not_ticked(label, words):
+    assert ticked(label, words) == []
