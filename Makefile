@@ -20,7 +20,7 @@ ifneq ($(shell cat $(READY) 2>/dev/null),$(CURDIR))
 $(shell rm -f $(READY) $(TOOLS) $(SEMANTIC) $(MUTMUT))
 endif
 
-.PHONY: install semantic demo test test-rest test-all moments coverage check format bench crash fuzz mutate life soak simulate schema signatures container strings intents wishes refused picture lock clean
+.PHONY: install semantic demo test test-rest test-ci test-all seeds moments coverage check format bench crash fuzz mutate life soak simulate schema signatures container strings intents wishes refused picture lock clean
 
 install: $(READY)  ## runtime dependencies: the bot, the demo, PDF, Word, charts, PostgreSQL
 
@@ -63,14 +63,20 @@ WORKERS := -n 3 --dist loadfile --no-loadscope-reorder
 # FEATURE=meetings runs one folder of tests/; AT="2028-02-29T12:00+00:00" sets the time.
 PYTEST = $(BIN)/pytest $(WORKERS) $(FEATURE:%=tests/%) $(if $(AT),--at "$(AT)") $(ARGS)
 
-test: $(TOOLS)  ## every feature, without slow, browser, crash and PostgreSQL tests
+test: $(TOOLS)  ## every feature, without extended, slow, browser, crash and PostgreSQL tests
 	$(PYTEST) --part quick
 
 test-rest: $(TOOLS) semantic  ## what `make test` leaves out
 	$(PYTEST) --part rest --every-database
 
+test-ci: $(TOOLS) semantic  ## the same, with one database for each use case and few seeds
+	$(PYTEST) --part ci
+
 test-all: $(TOOLS) semantic  ## every test, on both databases
 	$(PYTEST) --every-database
+
+seeds: $(TOOLS)  ## the randomised tests with all their seeds; ARGS="--sequences 500" for more
+	$(PYTEST) --part seeds
 
 moments: $(TOOLS) semantic  ## every test, at edge-case dates and times
 	$(BIN)/python tests/tools/edge_dates.py $(WORKERS) $(ARGS)
@@ -102,7 +108,7 @@ crash: $(TOOLS)  ## kills, a full disk, a rolling update; nothing duplicated or 
 fuzz: $(TOOLS)  ## corrupted and enlarged input for our parsers; ARGS="--only notes --cases 500"
 	PYTHONPATH=.:tests $(BIN)/python tests/tools/fuzz.py $(ARGS)
 
-mutate: $(MUTMUT)  ## how many faults in the rules `make test` catches; ARGS="--seed 2"
+mutate: $(MUTMUT)  ## how many faults in the rules the tests catch; ARGS="--seed 2"
 	PYTHONPATH=.:tests $(BIN)/python tests/tools/mutate.py $(ARGS)
 
 life: $(TOOLS)  ## groups' lives at random; ARGS="--first-life 7 --lives 1" repeats one

@@ -36,5 +36,6 @@ def test_sample(play):
 
 @pytest.mark.slow
 @pytest.mark.timeout(1800)
-def test_long_life(play, life):
-    play(life, openings.FIRST_RECORDS, steps=300)
+def test_long_life(play, life, pytestconfig):
+    is_ci = pytestconfig.getoption("--part") == "ci"
+    play(life, openings.FIRST_RECORDS, steps=50 if is_ci else 300)

@@ -1,28 +1,35 @@
 """A pytest plug-in that splits the suite into a quick part and the rest.
 
-The quick part needs nothing but the lock files. The rest is everything else, plus the
-property tests once more with more examples, so the two parts together equal `all`.
+The quick part needs nothing but the lock files. docs/testing.md describes the parts.
 """
 
+import re
 import zlib
-from collections import Counter
+from collections import Counter, defaultdict
 
 import pytest
-from hypothesis import HealthCheck, settings
+from hypothesis import HealthCheck, is_hypothesis_test, settings
 from hypothesis.internal.conjecture import providers
 
 _BACKENDS = ("sqlite", "postgresql")
 _QUICK_EXAMPLES = 12
 _ALL_EXAMPLES = 100
+_CI_SEEDS = 3
+# These are searched for in the names of a test and of its file.
+_GUARD = re.compile(
+    r"permission|consent|privacy|eras(e|ing|ure)"
+    r"|_only_(chair|editor|lead|author)|(member|guest|observer|outsider|party)s?_cannot"
+)
+_NEEDS_BOTH = re.compile(r"concurren|simultaneous|_racing|crash|migrat")
 _LEFT_OUT = pytest.StashKey[Counter[str]]()
 
 
 def pytest_addoption(parser):
     parser.addoption(
         "--part",
-        choices=["quick", "rest", "all"],
+        choices=["quick", "rest", "all", "ci", "seeds", "mutation"],
         default="all",
-        help="quick: no slow, browser, crash or PostgreSQL tests; rest: only those",
+        help="which tests to run; see docs/testing.md",
     )
     parser.addoption(
         "--every-database",
@@ -38,10 +45,11 @@ def _is_quick(config):
 def pytest_configure(config):
     """Give the property tests the same examples on every run."""
     config.stash[_LEFT_OUT] = Counter()
+    is_brief = config.getoption("--part") in {"quick", "mutation"}
     settings.register_profile(
         "repeatable",
         derandomize=True,
-        max_examples=_QUICK_EXAMPLES if _is_quick(config) else _ALL_EXAMPLES,
+        max_examples=_QUICK_EXAMPLES if is_brief else _ALL_EXAMPLES,
         # Deadlines only measure machine load. The test timeout still applies.
         deadline=None,
         suppress_health_check=[HealthCheck.too_slow],
@@ -55,11 +63,12 @@ def pytest_configure(config):
 def pytest_collection_modifyitems(config, items):
     selected = []
     deselected = []
+    later_seeds = _later_seeds(items)
     for item in items:
         kind = _slow_kind(item)
-        if kind:
+        if kind not in {None, "extended"}:
             item.add_marker(pytest.mark.slow)
-        if _is_selected(config, item, kind):
+        if _is_selected(config, item, kind, is_later_seed=item in later_seeds):
             selected.append(item)
         else:
             deselected.append(item)
@@ -78,26 +87,67 @@ def _slow_kind(item):
     names = [*item.fixturenames, *_parameters(item).values()]
     if any(isinstance(name, str) and name.startswith("postgresql") for name in names):
         return "PostgreSQL"
-    return "slow" if item.get_closest_marker("slow") else None
+    if item.get_closest_marker("slow"):
+        return "slow"
+    if item.get_closest_marker("extended") and not _is_essential(item):
+        return "extended"
+    return None
+
+
+def _is_essential(item):
+    """Whether a test stays in the quick part although its file is extended."""
+    if item.get_closest_marker("essential") or _is_named(item, _GUARD):
+        return True
+    return "NotAllowedError" in item.function.__code__.co_names
+
+
+def _is_named(item, pattern):
+    return pattern.search(f"{item.path.stem} {item.originalname}") is not None
+
+
+def _later_seeds(items):
+    """Return the cases of randomised tests that come after their first few seeds."""
+    first_seeds = defaultdict(set)
+    later = set()
+    for item in filter(_has_seed, items):
+        seed = _parameters(item)["seed"]
+        first = first_seeds[item.function]
+        if len(first) < _CI_SEEDS:
+            first.add(seed)
+        if seed not in first:
+            later.add(item)
+    return later
+
+
+def _has_seed(item):
+    return "seed" in _parameters(item)
 
 
 def _parameters(item):
     return item.callspec.params if hasattr(item, "callspec") else {}
 
 
-def _is_selected(config, item, kind):
-    if _is_quick(config):
+def _is_selected(config, item, kind, *, is_later_seed):
+    part = config.getoption("--part")
+    if part == "quick":
         return kind is None
+    if part == "mutation":
+        return kind in {None, "extended"}
     if not config.getoption("--every-database") and _is_other_backend(item):
         return False
-    is_property_test = item.get_closest_marker("hypothesis") is not None
-    return config.getoption("--part") == "all" or kind is not None or is_property_test
+    if part == "ci":
+        return kind is not None and not is_later_seed
+    if part == "rest":
+        return kind is not None or is_hypothesis_test(item.obj)
+    return part == "all" or _has_seed(item)
 
 
 def _is_other_backend(item):
     """Whether a use case test runs on the other database, as derived from its name."""
     backend = _parameters(item).get("database_url")
     if "services" not in item.path.parts or backend not in _BACKENDS:
+        return False
+    if _is_named(item, _NEEDS_BOTH):
         return False
     name = item.nodeid.replace(backend, "")
     return _BACKENDS[zlib.crc32(name.encode()) % len(_BACKENDS)] != backend

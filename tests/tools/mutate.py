@@ -1,5 +1,6 @@
-"""Puts small faults into the rules, and counts how many the quick tests catch.
+"""Puts small faults into the rules, and counts how many the tests catch.
 
+It uses the quick and the extended tests.
 The same command resumes an interrupted run. No source file is changed.
 """
 
@@ -20,7 +21,14 @@ from tools import mutants, mutation_coverage
 from tools import mutation_runs as runs
 
 _FOLDERS = ("bot", "handlers", "storage", "templates", "tests")
-_PYTEST = ["--part=quick", "-qq", "--capture=sys", "--tb=no", "-p", "no:cacheprovider"]
+_PYTEST = [
+    "--part=mutation",
+    "-qq",
+    "--capture=sys",
+    "--tb=no",
+    "-p",
+    "no:cacheprovider",
+]
 
 
 def _options():
