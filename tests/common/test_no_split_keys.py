@@ -6,6 +6,8 @@ import pytest
 
 from support.paths import ROOT
 
+pytestmark = pytest.mark.extended
+
 PACKAGES = ("bot", "handlers", "storage", "templates")
 USES_OUTBOX = re.compile(r"OutboxMessage|OutboxRow|OUTBOX|outbox[._]|message\.key")
 BY_HAND = re.compile(

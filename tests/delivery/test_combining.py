@@ -15,6 +15,8 @@ from templates.common.messages import sentence
 from support.factories import NOW
 from support.outbox_worker import message_state
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def queue(database, practice):
@@ -66,6 +68,7 @@ def test_what_does_not_fit_follows(slack, worker, queue):
     assert sum(sizes(slack)) == 30
 
 
+@pytest.mark.essential
 @pytest.mark.parametrize("fault", ["lose_answer", "server_error"])
 def test_retry_sends_everything_once(slack, worker, queue, clock, fault):
     queue("first", "second")

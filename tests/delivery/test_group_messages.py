@@ -14,6 +14,8 @@ from support.factories_matching import make_offer_input, seed_two_clusters
 from support.groups import add_caller, remove_membership
 from support.outbox_worker import make_worker, message_state
 
+pytestmark = pytest.mark.extended
+
 PEOPLE = ("UNEED", "UHAS")
 
 
@@ -157,6 +159,7 @@ def test_post_is_not_repeated_without_history_scope(
     assert len(direct_messages(slack, "UNEED", "<@UHAS>")) == 1
 
 
+@pytest.mark.essential
 def test_deactivated_account_is_reported(slack, database, worker, accepted):
     slack.workspace.users["UHAS"].deleted = True
 

@@ -17,6 +17,8 @@ from support.factories import NOW
 from support.groups import TEAM, enqueue
 from support.outbox_worker import CHANNEL, channel_texts, make_worker
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def carriers():
@@ -86,6 +88,7 @@ def test_archived_channel_is_detected_and_messages_wait(
     ]
 
 
+@pytest.mark.essential
 def test_message_expiring_during_archive_is_missed(
     slack, database, worker, practice, clock
 ):

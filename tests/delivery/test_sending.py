@@ -16,6 +16,8 @@ from support.factories import NOW, make_practice
 from support.groups import enqueue
 from support.outbox_worker import CHANNEL, channel_texts, make_worker, message_state
 
+pytestmark = pytest.mark.extended
+
 
 def test_due_message_is_posted_once(slack, database, worker, practice):
     enqueue(database, practice, recipient=CHANNEL)

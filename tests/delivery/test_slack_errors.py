@@ -15,6 +15,8 @@ from storage.group import sigs
 from support.groups import add_caller, add_submitted_practice, enqueue
 from support.outbox_worker import CHANNEL, channel_texts, make_worker, message_state
 
+pytestmark = pytest.mark.extended
+
 POST = "chat.postMessage"
 PERMANENT = (
     "restricted_action_read_only_channel",

@@ -9,6 +9,8 @@ from support.factories import NOW
 from support.groups import enqueue
 from support.outbox_worker import CHANNEL, message_state
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def queue(database, practice):

@@ -16,6 +16,8 @@ from docx.shared import Pt
 from bot.documents import read_text
 from bot.domain.common.errors import InvalidInputError
 
+pytestmark = pytest.mark.extended
+
 PROSE = " ".join(["A nurse is on call by video for the care homes of the county."] * 5)
 OLE = b"\xd0\xcf\x11\xe0"
 

@@ -25,6 +25,8 @@ from templates.whitepaper.documents.handwritten import markdown_parser
 
 from support.exchange.sample_tables import bytes_of, to_file
 
+pytestmark = pytest.mark.extended
+
 PART = st.text("0123456789xyzäß", min_size=1, max_size=3)
 SIGN = st.sampled_from([*"*_~`+-/\\:.,;%&#@<>=^'$€×", "**", "__"])
 WORD = st.tuples(PART, SIGN, PART).map("".join)

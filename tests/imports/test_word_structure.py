@@ -18,6 +18,8 @@ from support.paper.google_docs import through_google_docs
 from support.paper.printed_paper import paper, photo
 from support.paper.word_builder import WordBuilder, bookmark, control, para, run
 
+pytestmark = pytest.mark.extended
+
 _GALLERY = '<w:docPartObj><w:docPartGallery w:val="Table of Contents"/></w:docPartObj>'
 _MARK = '<w:fldChar w:fldCharType="{}"/>'.format
 _TOC = (
@@ -201,6 +203,7 @@ def test_replies_with_missing_or_circular_parents_are_kept():
     assert document.comments == {"0": remark("0"), "1": remark("1", remark("2"))}
 
 
+@pytest.mark.essential
 def test_resolved_comments_are_still_reported_as_left_out():
     document = with_comments(("0", 'w15:done="1"'))
 

@@ -137,6 +137,7 @@ def test_offline_form():
     assert practice.content.description == f"See {REPORT}"
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("part", ["/___", "/v3/__", "%__ http"])
 def test_endless_wrapper_is_read_without_backtracking(part):
     text = "https://urldefense.com" + part * 50_000
@@ -267,6 +268,7 @@ def lines_of(link, width):
     return [link[at : at + width] for at in range(0, len(link), width)]
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("gap", ["\n", "\n> ", "\r\n\r\n", " ", "\u200b"])
 @pytest.mark.parametrize(
     "link",
@@ -301,6 +303,7 @@ def test_message_is_mended_wherever_it_is_broken():
             assert "%7C" not in str(message)
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("gap", ["¶", "¶> ", "¶¶", "\n"])
 def test_link_over_several_lines_in_word_keeps_its_sentence(gap):
     document = docx.Document()

@@ -14,6 +14,8 @@ from life.rules import everyday, meetings, membership, practices
 from support.practices import filled_forms
 from support.practices.scenarios_reviews import load_practice
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def group(new_group):

@@ -9,6 +9,8 @@ from hypothesis.stateful import run_state_machine_as_test
 from life import openings
 from life.machine import Life
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def play(new_group, record_property):

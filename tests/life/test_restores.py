@@ -10,6 +10,8 @@ from life.checks import errors
 from life.rules import membership
 from life.rules.restores import back_up, go_back_to, restore_older_backup
 
+pytestmark = pytest.mark.extended
+
 VOTES = "SELECT text FROM ballot JOIN decision ON decision.id = decision_id"
 
 

@@ -26,6 +26,8 @@ from support.meetings.calendar_group import (
     make_worker,
 )
 
+pytestmark = pytest.mark.extended
+
 COMPLETE = "files.completeUploadExternal"
 
 

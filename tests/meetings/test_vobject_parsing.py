@@ -14,6 +14,8 @@ from templates.meetings.invitations import feed, ics_file
 from support.meetings.calendar_client import instants
 from support.meetings.calendar_group import make_meeting
 
+pytestmark = pytest.mark.extended
+
 NOW = datetime(2026, 1, 5, 9, 30, 15, tzinfo=UTC)
 SIG = Sig(id=7, team_id="T1", name="Υγεία; здоровье, 🎉")
 ZONES = ("Europe/Brussels", "Europe/Dublin", "America/New_York", "Asia/Kolkata", "UTC")

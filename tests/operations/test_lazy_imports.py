@@ -6,6 +6,8 @@ import sys
 
 import pytest
 
+pytestmark = pytest.mark.extended
+
 LAZY = {
     *("jinja2", "markdown", "markdown_it", "nh3", "PIL", "docx", "pptx", "lxml"),
     *("typst", "openpyxl", "icalendar", "holidays", "rapidfuzz", "alembic"),

@@ -13,6 +13,8 @@ from bot.sandbox import LimitExceededError, Sandbox, limited, run_on_text
 
 from support import runaway_functions
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def sandbox():

@@ -2,7 +2,7 @@
 
 import pytest
 
-pytestmark = pytest.mark.usefixtures("quiet_bolt")
+pytestmark = [pytest.mark.extended, pytest.mark.usefixtures("quiet_bolt")]
 
 # slack_sdk leaves the socket of a refused handshake to the garbage collector.
 LEAK = "ignore:unclosed <socket:ResourceWarning"
@@ -56,6 +56,7 @@ def test_bot_reconnects_after_refresh_request(slack, app, connect, chair):
     assert chair.command("/practice").ok
 
 
+@pytest.mark.essential
 def test_unresponsive_connection_stays_open_but_times_out(slack, app, connect, chair):
     slack.courier.timeout = 0.05
     app.command("/practice")(lambda ack: ack())

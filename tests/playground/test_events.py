@@ -4,7 +4,7 @@ import pytest
 
 from playground.helpers import OTHER_TEAM, open_modal
 
-pytestmark = pytest.mark.usefixtures("quiet_bolt")
+pytestmark = [pytest.mark.extended, pytest.mark.usefixtures("quiet_bolt")]
 
 
 def test_events_have_ids_and_authorizations(slack, app, connect, chair, payloads):
@@ -33,6 +33,7 @@ def test_events_have_ids_and_authorizations(slack, app, connect, chair, payloads
     assert payloads[2]["is_ext_shared_channel"]
 
 
+@pytest.mark.essential
 def test_admin_changes_emit_events(slack, app, connect, payloads):
     admin = slack.admin
     changes = {

@@ -18,6 +18,8 @@ from playground.helpers import (
     text_input,
 )
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def port():
@@ -144,6 +146,7 @@ def test_no_retry_header_stops_retries(slack, app, serve, port):
     assert len(slack.deliveries) == 1
 
 
+@pytest.mark.essential
 def test_wrong_signing_secret_fails_delivery(slack, serve, port, chair):
     app = bolt_app(client_of(slack), "another secret")
     app.command("/practice")(lambda ack: ack())

@@ -6,7 +6,7 @@ from bot.playground.people import ClientRefusalError
 
 from playground.helpers import field, modal, open_modal, option, section, text_input
 
-pytestmark = pytest.mark.usefixtures("quiet_bolt")
+pytestmark = [pytest.mark.extended, pytest.mark.usefixtures("quiet_bolt")]
 
 
 def test_response_actions_update_push_and_clear(slack, app, connect, chair):

@@ -233,6 +233,7 @@ def test_style_markers_never_lengthen_text(source):
     assert len(text_content(mrkdwn(source, CONTEXT))) <= len(source)
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("piece", ["*a ", "_*~", "<", "`", "```", ":a", "&gt;", "*_"])
 def test_pathological_input_renders_without_hanging(piece):
     trees = mrkdwn(piece * (40_000 // len(piece)), CONTEXT)

@@ -17,7 +17,7 @@ from playground.helpers import (
     text_input,
 )
 
-pytestmark = pytest.mark.usefixtures("quiet_bolt")
+pytestmark = [pytest.mark.extended, pytest.mark.usefixtures("quiet_bolt")]
 
 
 def test_command_opens_modal_and_submission_posts_message(slack, app, connect, chair):

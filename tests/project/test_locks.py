@@ -11,6 +11,8 @@ from packaging.utils import canonicalize_name
 
 from support.paths import ROOT
 
+pytestmark = pytest.mark.extended
+
 RUNTIME = ROOT / "requirements.lock"
 TOOLS = ROOT / "requirements-dev.lock"
 SEMANTIC = ROOT / "requirements-semantic.lock"

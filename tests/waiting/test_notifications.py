@@ -29,6 +29,8 @@ from support.meetings.action_group import TODAY, days, make_action_fixture
 from support.meetings.meeting_group import add_meeting
 from support.meetings.reminder_group import LEASE, MONDAY, WORKER, add_group
 
+pytestmark = pytest.mark.extended
+
 DAY = timedelta(days=1)
 SECOND = timedelta(seconds=1)
 REMINDER = MessageKind.ACTION_REMINDER
@@ -118,6 +120,7 @@ def test_pause_lasts_from_today_to_a_year_ahead(group):
             pause(count)
 
 
+@pytest.mark.essential
 def test_only_turning_the_digest_on_overrides_other_settings(group):
     def change(use_case, **arguments):
         person = group.do(use_case, "member", **arguments)

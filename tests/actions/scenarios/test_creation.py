@@ -16,7 +16,7 @@ from support.slack.forms import field_text, fill, messages_with
 
 PROMPT = "Is this right?"
 # The dates typed in these tests must be in the future.
-pytestmark = pytest.mark.time_machine("2026-11-24T09:00+00:00")
+pytestmark = [pytest.mark.extended, pytest.mark.time_machine("2026-11-24T09:00+00:00")]
 
 
 @pytest.fixture

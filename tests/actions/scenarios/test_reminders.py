@@ -14,6 +14,8 @@ from support.groups import TEAM
 from support.meetings.factories_meetings import make_meeting
 from support.meetings.reminder_group import add_action as act
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 # A Wednesday, 13:00 in the group's time zone.
 START = datetime(2026, 11, 18, 12, tzinfo=UTC)

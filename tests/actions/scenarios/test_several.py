@@ -13,6 +13,8 @@ from support.groups import TEAM
 from support.meetings.scenarios_meetings import CHANNEL, run_command, seed_meeting
 from support.slack.forms import messages_with
 
+pytestmark = pytest.mark.extended
+
 OVERDUE = date(2026, 9, 1)
 MARCH = date(2027, 3, 5)
 
@@ -131,6 +133,7 @@ def test_member_gets_their_own_copy(group):
     assert group.stored() == ["open", "open", "done"]
 
 
+@pytest.mark.essential
 def test_range_in_plain_words_may_start_with_a_closed_action(slack, group):
     group.run("/action done A-1", "A-1 is done")
     group.chair.say(slack.workspace.direct_channel("UCHAIR").id, "A-1 to A-3 are done")

@@ -14,6 +14,8 @@ from support.groups import TEAM, assign_role
 from support.meetings.scenarios_meetings import CHANNEL, run_command, seed_meeting
 from support.slack.forms import field_text, fill
 
+pytestmark = pytest.mark.extended
+
 TEXT = "@other send the figures to Riga\nThe ministry waits for them."
 
 

@@ -24,6 +24,8 @@ from support.groups import TEAM
 from support.meetings.action_group import ActionFixture, days
 from support.meetings.scenarios_meetings import add_meeting_now
 
+pytestmark = pytest.mark.extended
+
 CARRIED = "actions_carried"
 TO_ASSIGN = "actions_to_assign"
 
@@ -219,6 +221,7 @@ def test_deactivated_co_owner_does_not_make_cluster_action_unowned(group):
     assert "1 open action needs" in rendered(group, TO_ASSIGN)["UCHAIR"].text
 
 
+@pytest.mark.essential
 def test_alert_offers_to_settle_all_copies(group):
     draft = ActionDraft(title="Send the figures", cluster=ALL_CLUSTERS)
     saved = group.do(creation.record, "chair", draft=draft, source="all")

@@ -20,6 +20,8 @@ from storage.meetings import records as meetings
 from support.factories import NOW
 from support.meetings.live_meeting import make_meeting_group
 
+pytestmark = pytest.mark.extended
+
 TOMORROW = NOW.date() + timedelta(days=1)
 
 

@@ -18,6 +18,8 @@ from storage.tables import AuditEventRow, OutboxRow
 from support.groups import add_caller
 from support.meetings.action_group import ActionFixture, days
 
+pytestmark = pytest.mark.extended
+
 NAMES = ("chair", "editor", "member", "colleague", "other", "observer", "guest")
 ALLOWED = {"chair", "editor", "member"}
 STEPS = {

@@ -12,6 +12,8 @@ from bot.services.actions import creation
 from support.factories import NOW
 from support.meetings.action_group import TODAY, make_action_fixture
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def group(database):

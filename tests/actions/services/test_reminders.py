@@ -33,6 +33,8 @@ from support.meetings.reminder_group import (
     update_person,
 )
 
+pytestmark = pytest.mark.extended
+
 # Three days before is a Saturday, so the first reminder comes on Friday.
 # 8:00 UTC is nine o'clock in Brussels.
 DUE = date(2026, 11, 24)

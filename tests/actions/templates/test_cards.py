@@ -28,6 +28,8 @@ from templates.common.text import utf16_length
 
 from support.meetings.meeting_group import make_meeting
 
+pytestmark = pytest.mark.extended
+
 TODAY = date(2026, 11, 21)
 HOSTILE = "=HYPERLINK(1) <!channel> <@U1> *bold* & <https://bank.example|here>"
 
@@ -99,6 +101,7 @@ def test_user_text_is_escaped_in_all_views():
                 assert "<https://bank" not in payload
 
 
+@pytest.mark.essential
 def test_longest_texts_fit_cards_and_modals():
     long = make_view(
         title="&" * 200, detail="&" * 3000, reason="&" * 300, evidence="&" * 300

@@ -4,6 +4,7 @@ import json
 from dataclasses import replace
 from datetime import date
 
+import pytest
 from hypothesis import assume, given, settings
 from hypothesis import strategies as st
 
@@ -19,6 +20,8 @@ from bot.domain.common.text import normalise_line
 from bot.playground import validation as playground_validation
 from bot.playground.schema import state_of
 from templates.actions import create_modal, previews
+
+pytestmark = pytest.mark.extended
 
 USER_IDS = st.integers(0, 10**9).map("U{:010d}".format)
 LINES = st.text(min_size=1, max_size=200).map(normalise_line).filter(bool)

@@ -42,12 +42,14 @@ def test_detects_contact_details_but_not_other_numbers(text, expected):
     assert contact_details(text) == expected
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("pattern", ["a", "1", "1 ", "a@", "(", "+1-", "1a ", ". "])
 def test_detection_is_fast_on_pathological_input(pattern):
     """Catastrophic backtracking would hit the test timeout."""
     assert contact_details(pattern * (120_000 // len(pattern)) + "x") is not None
 
 
+@pytest.mark.extended
 @given(st.text())
 def test_matches_are_substrings_of_text(text):
     for match in contact_details(text):

@@ -61,6 +61,7 @@ UNICODE = {"utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "utf-32"}
 RARE = {"mac-latin2", "cp850", "cp852"}
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("write", [as_markdown, as_table])
 @pytest.mark.parametrize("country", SAMPLES)
 def test_form_decodes_alike_in_every_encoding(country, write):

@@ -14,6 +14,8 @@ from bot.domain.common.rich_text import (
 
 from support.slack.rich_text_strategies import BLOCKS
 
+pytestmark = pytest.mark.extended
+
 
 def plain(document):
     return [(block.kind, block.text, block.level, block.number) for block in document]

@@ -15,7 +15,7 @@ from support.groups import TEAM
 from support.meetings.scenarios_meetings import add_meeting_now, posted
 from support.slack.forms import expand_form, input_names, required_inputs
 
-pytestmark = pytest.mark.time_machine("2026-11-24T09:00+00:00")
+pytestmark = [pytest.mark.extended, pytest.mark.time_machine("2026-11-24T09:00+00:00")]
 CHANNEL = "CSIG"
 COLLAPSED_FIELDS = ["title", "day", "time", "join_url", "repeats"]
 
@@ -97,6 +97,7 @@ def test_error_in_hidden_field_expands_form(slack, convenor, chair):
     slack.wait_until(lambda: chair.view["title"]["text"] == "Preview")
 
 
+@pytest.mark.essential
 def test_expanded_form_detects_concurrent_edit(slack, convenor, chair):
     add_meeting(convenor)
     open_modal(slack, chair, "move M-1")

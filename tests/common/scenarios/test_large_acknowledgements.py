@@ -16,6 +16,8 @@ from templates.common.options import option
 from support.slack.forms import field_text
 from support.slack.scenario_fixtures import CHAIR, CHANNEL
 
+pytestmark = pytest.mark.extended
+
 GREEK = "ω" * 3000
 NAMES = [f"field_{number}" for number in range(40)]
 
@@ -62,6 +64,7 @@ def chair(slack, on):
     assert slack.sockets.largest_frame < FRAME_LIMIT
 
 
+@pytest.mark.essential
 def test_large_modal_keeps_what_was_entered(slack, on, chair):
     on.form("small", on_submit=large_form)
     file = slack.workspace.new_file("notes.txt", CHAIR)

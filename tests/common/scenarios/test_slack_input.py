@@ -21,6 +21,8 @@ from support.processes import wait_for
 from support.slack.forms import messages_with, submit_welcome
 from who_may.checker import dump
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 
 
@@ -103,6 +105,7 @@ def test_only_explicit_links_show_their_url(sent, text):
     assert decode_slack(sent) == text
 
 
+@pytest.mark.essential
 @pytest.mark.parametrize("is_attached", [True, False])
 def test_table_block_becomes_tab_separated_text(is_attached):
     link = {"type": "link", "url": "https://example.org/j", "text": "Join"}

@@ -9,6 +9,8 @@ from bot import app as composition
 from bot.playground.server import Playground
 from bot.settings import load
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture(scope="module")
 def slack():

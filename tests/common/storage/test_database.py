@@ -22,6 +22,8 @@ from storage.common.database import FairLock, open_database
 from storage.group import sigs
 from storage.tables import SigRow
 
+pytestmark = pytest.mark.extended
+
 PASSWORD = "not-for-logs"  # noqa: S105 - must not be shown
 
 

@@ -20,6 +20,8 @@ from storage.practices import records as practices
 from support import simulated_time
 from support.paths import ROOT
 
+pytestmark = pytest.mark.extended
+
 NOW = datetime(2026, 11, 21, 12, tzinfo=UTC)
 
 

@@ -13,6 +13,8 @@ from storage.common import audit, outbox
 from storage.common.database import open_database
 from storage.group import sigs
 
+pytestmark = pytest.mark.extended
+
 NOW = datetime(2026, 11, 21, 12, tzinfo=UTC)
 LEASE = timedelta(seconds=60)
 

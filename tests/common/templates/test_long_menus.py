@@ -5,6 +5,8 @@ import pytest
 from templates.common import forms, prefill
 from templates.common.long_menus import LONG_MENUS
 
+pytestmark = pytest.mark.extended
+
 
 def codes(name, text):
     return [option.value for option in LONG_MENUS[name].search(text)]

@@ -9,6 +9,8 @@ from templates.common.rich_text import markdown_rich
 from support.paper.paper_readers import READERS
 from support.slack.rich_text_strategies import BLOCKS
 
+pytestmark = pytest.mark.extended
+
 ALLOWED = {"p", "br", "ul", "ol", "li", "em", "strong", "a", "blockquote"}
 
 

@@ -32,6 +32,8 @@ from templates.common.text import (
 
 from support.paper.factories_paper import load
 
+pytestmark = pytest.mark.extended
+
 SPECIALS = "\\`*_{}[]|~^$<>&#+-=:%!@().1 \nabé\u00a0"
 awkward = st.text(st.sampled_from(SPECIALS)) | st.text()
 FIELDS = (

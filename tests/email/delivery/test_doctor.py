@@ -8,6 +8,8 @@ from bot.cli.application import app
 from support.mail.mail_server import FROM
 from support.processes import environment_of
 
+pytestmark = pytest.mark.extended
+
 NO_CONNECTOR = "550 5.7.64 TenantAttribution; Relay Access Denied"
 UNKNOWN_DOMAIN = "450 4.1.2 Recipient address rejected: Domain not found"
 REAL_ADDRESS = ("--mail-to", "guest@example.org")
@@ -53,6 +55,7 @@ def test_refusal_fails_with_the_servers_reason(doctor, smtp, stage, reply, advic
     assert result.exit_code == 1
 
 
+@pytest.mark.essential
 def test_refusing_the_made_up_address_is_no_failure(doctor, smtp):
     smtp.at_recipient.append(UNKNOWN_DOMAIN)
 

@@ -9,6 +9,8 @@ from support.mail.mail_server import FROM, calendar_of, outbox_states
 from support.meetings.calendar_client import CalendarClient, instants
 from support.meetings.calendar_group import Clock, in_days
 
+pytestmark = pytest.mark.extended
+
 
 def test_invitation_has_text_and_calendar_parts(group, worker, smtp):
     group.guest()

@@ -30,6 +30,8 @@ from support.mail.mail_server import UNREACHABLE, free_port, hang_up, outbox_sta
 from support.meetings.calendar_group import in_days
 from support.paths import DATA
 
+pytestmark = pytest.mark.extended
+
 # A test-only certificate for localhost.
 PEM = DATA / "mail_server.pem"
 
@@ -293,6 +295,7 @@ def test_untrusted_certificate_blocks_delivery(group, make_worker, smtp, tls_ser
     assert outbox_states(group.database) == [(MessageState.PENDING, None)]
 
 
+@pytest.mark.essential
 def test_remote_server_without_tls_blocks_delivery(group, make_worker, server, smtp):
     remote = MailServer(host="LOCALHOST", port=server.port, implicit_tls=False)
     group.guest()
@@ -384,6 +387,7 @@ def test_unconfirmed_email_is_not_called_undelivered():
     assert "may not have arrived" in delivery_failed(message, reason=UNCONFIRMED).text
 
 
+@pytest.mark.essential
 @pytest.mark.parametrize("excluded", ["PLAIN", "LOGIN"])
 def test_greeting_names_our_domain_and_login_is_utf8(smtp, excluded):
     greetings = set()

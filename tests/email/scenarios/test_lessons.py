@@ -3,11 +3,15 @@
 import re
 from html import unescape
 
+import pytest
+
 from bot.services import practices
 
 from support.mail.email_group import *  # noqa: F403
 from support.mail.web_client import visit
 from support.practices.scenarios_reviews import load_practice
+
+pytestmark = pytest.mark.extended
 
 TEXT = "We call patients. Visits fell by 38 %. The grant ends. Start with one ward."
 
@@ -68,6 +72,7 @@ def test_outdated_page_shows_the_saved_answer_instead_of_replacing_it(
     assert load_practice(convenor).content.description.endswith("The grant ends.")
 
 
+@pytest.mark.essential
 def test_edit_page_swaps_a_sentence(subscribed, convenor):
     link, page = submit_practice(subscribed)
     saved = visit(link, do="send", **page.hidden)

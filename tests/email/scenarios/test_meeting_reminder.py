@@ -1,9 +1,13 @@
 """A member without Slack gets the reminder on the day before by email."""
 
+import pytest
+
 from bot.services.scheduling import creation
 
 from support.mail.email_group import *  # noqa: F403
 from support.mail.web_client import links_in, visit
+
+pytestmark = pytest.mark.extended
 
 LINK = "https://meet.example.org/sig"
 

@@ -1,5 +1,7 @@
 """A member without Slack gets the minutes, and hears of their withdrawal."""
 
+import pytest
+
 from bot.services.minutes import restorations, withdrawals
 from bot.services.minutes.notes import commands, drafts
 from templates.minutes import document
@@ -7,6 +9,8 @@ from templates.minutes import document
 from support.databases import stored
 from support.mail.email_group import *  # noqa: F403
 from support.mail.email_group import ADDRESS
+
+pytestmark = pytest.mark.extended
 
 
 def test_minutes_are_emailed_as_a_pdf(subscribed, clock):

@@ -64,6 +64,8 @@ from support.paper.printed_paper import photo
 from support.processes import wait_for
 from support.slack.forms import messages_with
 
+pytestmark = pytest.mark.extended
+
 HOSPITAL = "Harbour Hospital"
 ANSWERS = {"what": "Nurses call patients.", "where": "Malta", "result": "Fewer visits."}
 
@@ -325,6 +327,7 @@ def test_email_member_is_chosen_in_the_assign_form(subscribed, slack):
     assert subscribed.mails()[-1]["Subject"] == "Chair assigned A-1 to you"
 
 
+@pytest.mark.essential
 def test_digest_links_to_everything_that_it_asks_for(subscribed, clock):
     clock.advance(days=7 - clock().weekday(), hours=5 - clock().hour)
     practice = share(subscribed, email_member(subscribed))
@@ -371,6 +374,7 @@ def test_edit_page_loses_nothing(subscribed):
     assert "can no longer be changed" in visit(link).text
 
 
+@pytest.mark.essential
 def test_reminder_to_reply_is_emailed_unless_reminders_are_off(subscribed, clock):
     schedule(subscribed)
     before = len(subscribed.mails())

@@ -30,6 +30,8 @@ from support.processes import wait_for
 from support.slack.forms import messages_with
 from who_may.checker import dump
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
@@ -245,6 +247,7 @@ def test_guest_replies_views_and_deletes_own_data(group):
     assert not re.search(f"Pharmac|Harbour|{ADDRESS}", str(dump(group.deps.db)))
 
 
+@pytest.mark.essential
 @pytest.mark.parametrize("is_own", [True, False])
 def test_subscription_is_managed_in_slack(group, slack, is_own):
     chair = slack.person("UCHAIR")

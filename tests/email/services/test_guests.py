@@ -17,6 +17,8 @@ from storage.tables import MembershipRow, OutboxRow
 from support.groups import add_caller, ensure_cluster
 from support.meetings.calendar_group import Clock, in_days, make_calendar_group
 
+pytestmark = pytest.mark.extended
+
 EMAIL = "pharmacy@hospital.example"
 
 

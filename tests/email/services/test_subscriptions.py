@@ -22,6 +22,8 @@ from support.factories import NOW
 from support.meetings.live_meeting import make_meeting_group
 from support.meetings.meeting_group import add_meeting
 
+pytestmark = pytest.mark.extended
+
 ADDRESS = "Quay@example.org"
 
 

@@ -18,6 +18,8 @@ from support.exchange.exchange_files import (
     seed_database,
 )
 
+pytestmark = pytest.mark.extended
+
 KEY = "A-2021-28"
 NUMBER = 28
 LINKS = {

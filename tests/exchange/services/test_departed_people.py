@@ -19,6 +19,8 @@ from support.exchange.exchange_files import (
 )
 from support.exchange.exchange_full import full_group
 
+pytestmark = pytest.mark.extended
+
 ACCOUNT = {"slack_user_id": "U0ANNA", "slack_team_id": "T0HOME"}
 NAME = {"name": "Anna Berg"}
 OPEN = {"status": "open"}

@@ -14,6 +14,8 @@ from bot.services.group.members import SlackAccount
 from support.exchange.exchange_files import export_json, import_json
 from support.people import Group
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def group(database):

@@ -33,6 +33,8 @@ from support.exchange.exchange_full import (
 )
 from support.paths import DATA
 
+pytestmark = pytest.mark.extended
+
 HOSTILE = [
     exported["value"]
     for entry in json.loads((DATA / "adversarial.json").read_text("utf-8"))["entries"]

@@ -40,6 +40,8 @@ from support.exchange.exchange_small import (
 )
 from support.paths import DATA
 
+pytestmark = pytest.mark.extended
+
 ADVERSARIAL = json.loads((DATA / "adversarial.json").read_text("utf-8"))
 LISTS = {
     "practice": "practices",

@@ -48,6 +48,8 @@ from support.exchange.exchange_small import (
     with_minutes,
 )
 
+pytestmark = pytest.mark.extended
+
 UID = "3f0c4a52-2f0e-4f6e-a5b6-b5a0a2d7f001"
 BEGAN = datetime(2026, 11, 20, 9, 2, 7, tzinfo=UTC)
 ENDED = datetime(2026, 11, 20, 10, 31, tzinfo=UTC)
@@ -472,6 +474,7 @@ def test_existing_notes_minutes_and_ballots_are_not_overwritten(
     )
 
 
+@pytest.mark.essential
 def test_series_are_imported_only_if_group_has_none(database, file, tmp_path):
     file["meeting_series"] = SERIES
     file["meetings"][0] |= {"series": "S-1", "occurs_on": "2026-11-03"}

@@ -29,6 +29,8 @@ from support.exchange.exchange_small import (
 )
 from support.groups import remove_membership
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def file():

@@ -30,6 +30,8 @@ from support.groups import remove_membership
 from support.meetings.monthly_minutes import MonthlyGroup
 from support.processes import wait_for
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def postgresql_database(postgresql_url):

@@ -20,6 +20,8 @@ from support.exchange.exchange_files import (
 from support.exchange.exchange_full import PROFILE, RELATION, full_group
 from support.groups import remove_membership
 
+pytestmark = pytest.mark.extended
+
 LISTS = [
     *("themes", "networks", "clusters", "roles", "external_stakeholders", "members"),
     *("practices", "meetings", "action_items", "recommendations", "offers"),

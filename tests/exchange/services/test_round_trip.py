@@ -25,6 +25,8 @@ from support.exchange.exchange_files import (
     seed_database,
 )
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.mark.slow
 def test_corpus_round_trips_unchanged(database, corpus, tmp_path):

@@ -16,6 +16,8 @@ from support.factories import NOW
 from support.paper.factories_paper import AS_OF, make_snapshot
 from support.paper.paper_readers import Page
 
+pytestmark = pytest.mark.extended
+
 SCHEME = {
     "id": "eic",
     "name": "EIC Accelerator",

@@ -24,6 +24,8 @@ from support.slack.setup_forms import (
     texts,
 )
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CELSE"
 NEW = "CNEW"
 PRIVATE = "GPRIVATE"
@@ -102,6 +104,7 @@ def test_newcomer_gets_one_welcome_dm(slack, convenor, admin):
     assert count_messages(convenor, MessageKind.MEMBER_GREETING) == 1
 
 
+@pytest.mark.essential
 def test_archived_channel_notifies_once_and_group_can_move(slack, convenor, admin):
     slack.admin.invite_bot(NEW)
     slack.wait_until(lambda: messages_with(admin, NEW, "I'm Convenor"))

@@ -1,7 +1,11 @@
 """Inviting a guest to a group that has no clusters yet."""
 
+import pytest
+
 from support.groups import onboard
 from support.slack.forms import messages_with
+
+pytestmark = pytest.mark.extended
 
 
 def test_chair_is_offered_to_add_a_cluster(slack, convenor):

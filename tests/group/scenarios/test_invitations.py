@@ -12,6 +12,8 @@ from support.clocks import Clock, finish_starting, tick
 from support.groups import TEAM
 from support.slack.scenario_fixtures import CHAIR, CHANNEL
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def clock():
@@ -78,6 +80,7 @@ def test_rate_limit_only_delays_the_invitations(slack, convenor, press, method):
     assert invited(slack, convenor) == ["UNEW"]
 
 
+@pytest.mark.essential
 def test_throttled_invitation_is_sent_later(slack, convenor, press, clock):
     ids = add_people(slack, 2)
     slack.faults.rate_limit(method="chat.postMessage", channel=ids[0])

@@ -11,6 +11,8 @@ from storage.group import sigs as sig_rows
 
 from support.slack.forms import STEP_1, messages_with, open_form
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 WELCOME = "members_welcome"
 
@@ -175,6 +177,7 @@ def test_unlisted_cluster_is_added_and_confirmed(slack, convenor, estonia):
     assert slack.complaints == []
 
 
+@pytest.mark.essential
 def test_declined_proposer_can_choose_another_cluster(slack, convenor, estonia):
     newcomer = slack.person("UNEW")
     chair = slack.person("UCHAIR")
@@ -262,6 +265,7 @@ def test_overlong_command_must_be_repeated(slack, convenor, estonia):
     slack.wait_until(lambda: messages_with(newcomer, CHANNEL, "too long to save"))
 
 
+@pytest.mark.essential
 def test_member_list_is_ephemeral_and_shows_roles_and_votes(slack, convenor, estonia):
     set_membership(slack, convenor, "UMEMBER", cluster_id=estonia.id)
     set_membership(
@@ -405,6 +409,7 @@ def test_member_cannot_manage_members(slack, convenor, estonia):
     assert member.view is None
 
 
+@pytest.mark.essential
 def test_deactivated_chair_notifies_secretariat(slack, convenor, estonia):
     set_membership(slack, convenor, "UMEMBER", role=Role.SECRETARIAT)
     secretariat = slack.person("UMEMBER")

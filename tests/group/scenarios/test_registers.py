@@ -12,6 +12,8 @@ from storage.group import clusters, members, networks, sigs, themes
 from support.groups import TEAM
 from support.slack.forms import fill, messages_with, open_more_questions
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 
 
@@ -346,6 +348,7 @@ def test_theme_is_added_renamed_moved_and_removed(slack, convenor):
     run_command(slack, chair, "themes show ethics", "I can't find a theme called")
 
 
+@pytest.mark.essential
 def test_funding_scheme_is_added_edited_concurrently_and_removed(slack, convenor):
     chair = slack.person("UCHAIR")
     editor = slack.person("UOTHER")

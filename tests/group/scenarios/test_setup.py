@@ -18,6 +18,8 @@ from support.slack.setup_forms import (
     texts,
 )
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 OTHER_CHANNEL = "CELSE"
 
@@ -41,6 +43,7 @@ def open_section(slack, admin, part):
     open_settings_section(slack, admin, part)
 
 
+@pytest.mark.essential
 def test_admin_sets_up_group_with_only_a_name(slack, admin):
     member = slack.person("UMEMBER")
     open_setup(slack, admin, OTHER_CHANNEL)
@@ -242,6 +245,7 @@ def test_setup_asks_to_invite_bot_to_channel(slack, admin, private):
     assert admin.view is None
 
 
+@pytest.mark.essential
 def test_chairs_channel_must_be_private_and_include_bot(slack, admin):
     workspace = slack.workspace
     workspace.add_channel(

@@ -16,6 +16,8 @@ from support.clocks import Clock, finish_starting, tick
 from support.groups import TEAM, onboard
 from support.slack.scenario_fixtures import CHAIR, CHANNEL
 
+pytestmark = pytest.mark.extended
+
 MARIA = "UMEMBER"
 
 

@@ -29,6 +29,8 @@ from templates.minutes import document
 from support.databases import stored
 from support.people import Group
 
+pytestmark = pytest.mark.extended
+
 NEW_CLUSTER = {"name": "Vendor", "country": "EE"}
 
 

@@ -21,6 +21,8 @@ from storage.group import clusters as cluster_rows
 
 from support.people import Group, reload
 
+pytestmark = pytest.mark.extended
+
 LITHUANIA = {"name": "Health Lithuania", "country": "LT", "website": ""}
 
 
@@ -96,6 +98,7 @@ def test_chairs_cluster_needs_no_confirmation(group, chair):
     assert (without_vote(group), group.messages()) == (set(), [])
 
 
+@pytest.mark.essential
 def test_accepting_legacy_proposal_creates_cluster(group, secretariat):
     newcomer = group.join("UNEW").caller
     proposed = ProposedCluster(name="Health Lithuania", country="LT")

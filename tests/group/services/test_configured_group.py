@@ -15,6 +15,8 @@ from storage.group import sigs as sig_rows
 
 from support.groups import remove_membership
 
+pytestmark = pytest.mark.extended
+
 SETTINGS = {"team_id": "T1", "name": "Group", "zone": "Europe/Tallinn"}
 
 

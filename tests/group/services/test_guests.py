@@ -22,6 +22,8 @@ from storage.common.outbox import by_key
 from support.groups import TEAM
 from support.people import Group, reload
 
+pytestmark = pytest.mark.extended
+
 LAST_DAY = date(2027, 3, 8)
 WARNING_DUE = datetime(2027, 3, 1, 8, tzinfo=UTC)  # 09:00 in Brussels
 

@@ -29,6 +29,8 @@ from support.factories import NOW
 from support.groups import TEAM
 from support.people import Group, reload
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def group(database):

@@ -36,6 +36,7 @@ def practices_in(data):
     ]
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(
     "name", ["tables.json", "tables_more.json", "tables_third.json"]
 )

@@ -15,6 +15,8 @@ from storage.practices import records as practices
 from support.groups import TEAM, assign_role
 from support.slack.forms import messages_with, share_practice
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 
 

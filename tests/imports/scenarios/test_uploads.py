@@ -23,6 +23,8 @@ from support.processes import wait_for
 from support.slack.forms import messages_with, share_practice
 from who_may.checker import dump
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 
 
@@ -67,6 +69,7 @@ def save(slack, person, post):
     )
 
 
+@pytest.mark.essential
 def test_each_row_becomes_one_draft_for_its_cluster(slack, convenor, chair):
     db = convenor.deps.db
     assign_role(db, CHANNEL, "UMEMBER", Role.MEMBER, "EE")
@@ -158,6 +161,7 @@ def test_member_cannot_import_meetings(slack, convenor):
     assert "spreadsheet_take" not in str(post.blocks)
 
 
+@pytest.mark.essential
 def test_column_mapping_is_corrected_in_modal(slack, convenor, chair):
     chair.command("/practice", "import", channel=CHANNEL)
     slack.wait_until(lambda: chair.view)

@@ -16,6 +16,8 @@ from support.meetings.factories_meetings import make_meeting
 from support.meetings.monthly_minutes import after_first_minutes
 from support.people import Group
 
+pytestmark = pytest.mark.extended
+
 NOTES = """Monthly call, 10 March 2026
 Present: Estonia, Zora Quill
 
@@ -71,6 +73,7 @@ def stored(group, load, *args):
         return load(session, group.sig.id, *args)
 
 
+@pytest.mark.essential
 @pytest.mark.parametrize("options", [(), ("--dry-run",), ("--dry-run", "--yes")])
 def test_json_output_saves_nothing(group, run, options):
     result = run(NOTES, "--json", *options)
@@ -112,6 +115,7 @@ def test_unscheduled_meeting_is_created(group, run):
     assert len(stored(group, meetings.find, 3).decisions) == 1
 
 
+@pytest.mark.essential
 def test_utf16_attendance_report_is_imported(group, run):
     report = "Name\tFirst Join\tLast Leave\nOlga Ersatz (Latvia)\t10:00\t11:00\n"
 
@@ -137,6 +141,7 @@ def test_invalid_input_is_rejected_despite_yes(group, run, text, options, error)
     assert stored(group, actions.all_actions) == ()
 
 
+@pytest.mark.essential
 def test_dry_run_works_without_group(run, tmp_path):
     url = f"sqlite:///{tmp_path}/none.db"
 

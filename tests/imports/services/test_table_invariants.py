@@ -18,6 +18,8 @@ from support.exchange.sample_tables import bytes_of, to_file, workbook
 from support.meetings.meeting_group import add_meeting as plan_meeting
 from who_may.checker import dump
 
+pytestmark = pytest.mark.extended
+
 SEEDS = range(8)
 FORMATS = ["xlsx", "docx", "csv;", "csv,", "tsv utf-16", "markdown"]
 MODES = {"online": "online", "in_person": "in person", "hybrid": "hybrid"}

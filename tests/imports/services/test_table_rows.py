@@ -22,6 +22,8 @@ from templates.imports.spreadsheets import plain_text
 
 from support.exchange.sample_tables import bytes_of, tables_of, to_file, workbook
 
+pytestmark = pytest.mark.extended
+
 OUTLOOK = (
     "Subject,Start Date,Start Time,End Date,End Time,All day event,Reminder on/off,"
     "Reminder Date,Reminder Time,Meeting Organizer,Required Attendees,Categories,"

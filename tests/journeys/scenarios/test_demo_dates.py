@@ -5,11 +5,14 @@ import re
 from datetime import UTC, date, datetime, timedelta
 from itertools import pairwise
 
+import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
 from bot.cli.demo_group import AS_OF, SAMPLE, shift_dates, weeks_until
 from bot.domain.common.places.zones import zone_of
+
+pytestmark = pytest.mark.extended
 
 GROUP = json.loads(SAMPLE.read_text("utf-8"))
 WEEKS = st.integers(-52 * 10, 52 * 60)

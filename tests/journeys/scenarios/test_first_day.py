@@ -14,6 +14,8 @@ from bot.domain.common.clock import system_clock
 
 from support.slack.forms import STEP_1, STEP_2, field_text, input_names
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 PUBLISH = {"publish": ["publish"]}
 SECTIONS = (

@@ -8,6 +8,8 @@ from support.groups import assign_role
 from support.paper.scenarios_papers import CHANNEL, draft
 from support.slack.forms import messages_with, share_practice
 
+pytestmark = pytest.mark.extended
+
 SENTENCE = "Regions should let vouchers be spent abroad."
 
 

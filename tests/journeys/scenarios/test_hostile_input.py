@@ -20,6 +20,8 @@ from support.slack.forms import (
     share_practice,
 )
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 ADVERSARIAL = DATA / "adversarial.json"
 ENTRIES = json.loads(ADVERSARIAL.read_text("utf-8"))["entries"]

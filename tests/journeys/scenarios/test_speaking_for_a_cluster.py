@@ -16,6 +16,8 @@ from support.databases import stored
 from support.groups import TEAM, assign_role
 from support.meetings.scenarios_meetings import in_channel, run_command
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 
 
@@ -62,6 +64,7 @@ def told(slack, user, words):
     return found()[-1]
 
 
+@pytest.mark.essential
 def test_newcomers_vote_waits_for_confirmation(slack, convenor, db, clock):
     ends_on = clock().date() + timedelta(7)
     proposal = DecisionProposal(

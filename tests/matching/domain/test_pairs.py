@@ -18,6 +18,8 @@ from bot.domain.matching import (
 
 from support.factories_matching import TODAY, make_offer
 
+pytestmark = pytest.mark.extended
+
 ACTIVE = OrganisationStatus.ACTIVE
 MERGED = OrganisationStatus.MERGED
 DISSOLVED = OrganisationStatus.DISSOLVED

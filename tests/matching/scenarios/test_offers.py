@@ -19,6 +19,8 @@ from support.scenarios_matching import (
 )
 from support.slack.forms import expand_form, fill, messages_with, share_practice
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def people(slack, convenor):
@@ -96,6 +98,7 @@ def test_list_keeps_filter_and_page(slack, people):
     slack.wait_until(lambda: "Reopened until" in latest_list().text)
 
 
+@pytest.mark.essential
 def test_concurrent_edit_shows_both_texts(slack, convenor, people):
     member, _, colleague = people
     create_offer(slack, member, "need", TEXT)

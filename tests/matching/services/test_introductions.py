@@ -27,6 +27,8 @@ from support.factories import NOW
 from support.factories_matching import make_offer_input, seed_two_clusters
 from support.groups import add_caller, remove_membership
 
+pytestmark = pytest.mark.extended
+
 
 def clock():
     return NOW

@@ -40,6 +40,8 @@ from support.slack.slack_views import (
     assert_valid_view,
 )
 
+pytestmark = pytest.mark.extended
+
 STATE = OfferModalState(nonce="n" * 32, sig_id=3, offer_id=4, version=5)
 HOSTILE_TEXT = st.text(
     st.characters() | st.sampled_from("&<>*_~`|@#!\n\u0301\U0001f468\u200d"),

@@ -52,6 +52,7 @@ def test_regional_holiday_is_labelled_with_region():
     assert next_working_day(date(2027, 5, 26), regions) == date(2027, 5, 28)
 
 
+@pytest.mark.extended
 def test_all_regions_with_own_holidays_are_mapped():
     # The library's subdivisions here are single towns' feast days, or territories
     # without a NUTS region.

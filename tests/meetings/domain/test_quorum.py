@@ -17,6 +17,8 @@ from bot.domain.meetings.quorum import ClusterReply, count_quorum, forecast, quo
 
 from support.factories import NOW
 
+pytestmark = pytest.mark.extended
+
 CLUSTERS = ("cl-a", "cl-b", "cl-c", "cl-d", "cl-e")
 NO_MERGERS = Lineage()
 reply_lists = st.lists(

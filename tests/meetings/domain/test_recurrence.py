@@ -23,6 +23,8 @@ from bot.domain.scheduling.recurrence import (
 
 from support.exchange.exchange_files import CORPUS
 
+pytestmark = pytest.mark.extended
+
 ZONES = (
     "Europe/Brussels",
     "Europe/Tallinn",

@@ -18,6 +18,8 @@ from support.meetings.calendar_client import CalendarClient
 from support.meetings.calendar_group import CalendarGroup, Clock, in_days
 from support.slack.forms import messages_with
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 
 
@@ -66,6 +68,7 @@ def files(messages):
     return [file for message in messages for file in message.files]
 
 
+@pytest.mark.essential
 def test_calendar_button_sends_file_by_direct_message(slack, convenor):
     member = slack.person("UMEMBER")
     other = slack.person("UOTHER")

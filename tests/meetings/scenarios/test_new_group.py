@@ -1,10 +1,14 @@
 """In a group without records, each reply offers a button for the next step."""
 
+import pytest
+
 from bot.domain.common.permissions import Role
 
 from support.groups import assign_role
 from support.meetings.scenarios_meetings import CHANNEL, run_command
 from support.slack.forms import messages_with
+
+pytestmark = pytest.mark.extended
 
 FIRST_STEPS = [
     ("/meeting", "next", "No meeting is scheduled", "Schedule a meeting"),

@@ -16,6 +16,8 @@ from support.groups import TEAM, assign_role
 from support.meetings.factories_meetings import make_meeting
 from support.slack.forms import messages_with
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 FIRST = datetime(2026, 12, 8, 13, tzinfo=UTC)
 SECOND = FIRST + timedelta(days=15)

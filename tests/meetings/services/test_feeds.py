@@ -17,6 +17,8 @@ from support.groups import add_caller, import_sample_group, remove_membership
 from support.meetings.calendar_client import CalendarClient, instants
 from support.meetings.calendar_group import Clock, in_days, make_calendar_group
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def clock():
@@ -178,6 +180,7 @@ def test_secret_is_shown_once_and_stored_hashed(group, database):
     assert created.secret not in repr(reopened)
 
 
+@pytest.mark.essential
 def test_renew_revokes_old_secret_and_rejects_repeat(group, database):
     caller = member(group)
     old = open_feed(group, caller)

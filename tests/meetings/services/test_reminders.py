@@ -36,6 +36,8 @@ from support.meetings.planned_meetings import (
 )
 from support.meetings.reminder_group import add_member, update_person
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def sig(database):

@@ -31,6 +31,8 @@ from support.factories import NOW
 from support.groups import TEAM, add_caller, ensure_cluster, remove_membership
 from support.meetings.meeting_group import add_meeting, change, read
 
+pytestmark = pytest.mark.extended
+
 
 def clock():
     return NOW

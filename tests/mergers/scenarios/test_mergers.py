@@ -13,6 +13,8 @@ from support import danish_merger
 from support.danish_merger import CLUSTERS, SUCCESSOR
 from support.slack.forms import fill, messages_with, required_inputs
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 SINCE = "(since 2021 part of Danish Life Science Cluster)"
 NAMES = [name for name, _ in CLUSTERS.values()]
@@ -127,6 +129,7 @@ def without_version(text):
     return [line for line in text.splitlines() if line and "ersion" not in line]
 
 
+@pytest.mark.essential
 def test_cross_border_merger_shows_country_as_required(slack, chair):
     open_form(slack, chair)
     (menu,) = [b for b in chair.view["blocks"] if b["block_id"] == "predecessors"]

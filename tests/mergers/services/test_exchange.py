@@ -25,6 +25,8 @@ from support.exchange.exchange_files import (
     read_errors,
 )
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def merged(database, chair):

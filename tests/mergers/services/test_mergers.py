@@ -34,6 +34,8 @@ from support.danish_merger import (
     voting_keys,
 )
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.mark.slow
 def test_preview_reports_effects_without_changes(database, chair, tmp_path):
@@ -359,6 +361,7 @@ def test_split_without_heir_leaves_sections_unowned(database, chair, tmp_path):
     assert snapshot(database, chair, tmp_path / "after") == before
 
 
+@pytest.mark.essential
 def test_cluster_merges_into_existing_cluster(database, chair, tmp_path):
     before = snapshot(database, chair, tmp_path / "before")
     cluster_ids = cluster_ids_by_key(database, chair.sig.id)

@@ -28,6 +28,8 @@ from support.danish_merger import (
     undo,
 )
 
+pytestmark = pytest.mark.extended
+
 
 def test_new_member_blocks_undo(database, chair):
     merger = merge(database, chair)

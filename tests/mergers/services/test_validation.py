@@ -22,6 +22,8 @@ from support.danish_merger import (
     undo,
 )
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def database_url(sqlite_url):

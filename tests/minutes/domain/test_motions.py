@@ -6,6 +6,8 @@ import pytest
 
 from bot.domain.minutes.notes import parse_notes
 
+pytestmark = pytest.mark.extended
+
 HEAD = "Minutes of the board meeting\nPresent: Anna Example (Treasurer)\n\n## Fees\n"
 MOTIONS = [
     "Jo moved that the fee be 50 euros.",
@@ -43,6 +45,7 @@ def test_motion_includes_only_a_carried_amendment(motion, votes, is_amended):
     assert ("80" in decision) == is_amended
 
 
+@pytest.mark.essential
 @pytest.mark.parametrize("motion", MOTIONS)
 @pytest.mark.parametrize("result", ["", "The motion as amended was lost."])
 def test_carried_amendment_alone_decides_nothing(motion, result):

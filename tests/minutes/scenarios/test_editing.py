@@ -12,6 +12,8 @@ from support.clocks import Clock
 from support.meetings.notes_group import CHANNEL, block_of, messages_with, text_of
 from support.slack.forms import field_text, input_names
 
+pytestmark = pytest.mark.extended
+
 NOTES = """Present: Anna Tamm
 
 3. Fees & budget

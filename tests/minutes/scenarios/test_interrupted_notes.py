@@ -9,6 +9,8 @@ from support.groups import TEAM
 from support.processes import wait_for
 from support.slack.setup_forms import fill
 
+pytestmark = pytest.mark.extended
+
 NOTES = "Present: Chair\nDecision: Buy a van"
 
 

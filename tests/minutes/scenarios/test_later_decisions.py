@@ -10,6 +10,8 @@ from storage.meetings import decisions as decision_rows
 from support.clocks import Clock
 from support.meetings.notes_group import CHANNEL, FIRST, block_of, text_of
 
+pytestmark = pytest.mark.extended
+
 NOTES = """Present: Anna Tamm
 Decision: The fee is 250 euros.
 Decision: We buy a domain.

@@ -24,6 +24,8 @@ from support.meetings.notes_group import (
     text_of,
 )
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def clock():
@@ -118,6 +120,7 @@ def test_earlier_actions_are_offered_as_done(group):
     assert "Completed since the last meeting\n\n- **A-1**" in group.minutes(2)[-1].body
 
 
+@pytest.mark.essential
 def test_items_can_be_unticked_edited_added_and_assigned(group, slack):
     chair = group.chair
     preview = group.paste(
@@ -425,6 +428,7 @@ def test_absent_cluster_gets_recap_in_digest(group, slack):
     assert not messages_with(slack.person("UOTHER"), "Your cluster missed")
 
 
+@pytest.mark.essential
 def test_digest_suppresses_nudges_that_week(empty_group, slack):
     piet = slack.person("UOTHER")
     monday = SECOND - timedelta(days=8)

@@ -11,6 +11,8 @@ from support.mail.wrapped_links import REPORT, safe_link
 from support.meetings.notes_group import CHANNEL, text_of
 from support.slack.forms import expand_form
 
+pytestmark = pytest.mark.extended
+
 NOTES = (
     "Meeting notes\nPresent: Anna Tamm\nDecision: The workshop is in Ghent 🎉\n"
     "ACTION: Piet to order the banners by 3 February"
@@ -84,6 +86,7 @@ def test_other_colons_stay():
     assert slack_input.command_text(text) == text
 
 
+@pytest.mark.essential
 def test_message_says_what_its_emoji_are():
     elements = [
         {"type": "emoji", "name": "parrotparty"},

@@ -11,6 +11,8 @@ from templates.minutes import document
 
 from support.meetings.monthly_minutes import MonthlyGroup, owner_of
 
+pytestmark = pytest.mark.extended
+
 STEPS = 12
 DECISIONS = ("The fee is {} euros", "We print {} posters", "Lunch lasts {} minutes")
 TASKS = ("book a room", "send the slides", "draft the survey")

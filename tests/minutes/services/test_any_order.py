@@ -10,6 +10,8 @@ from bot.services.actions import commands as actions
 from support.meetings.monthly_minutes import MonthlyGroup, owner_of, start_of, table
 from support.meetings.saved_notes import NAMES
 
+pytestmark = pytest.mark.extended
+
 MONTHS = 4
 STEPS = 14
 TASKS = ("Book a room", "Send the slides", "Draft the survey")

@@ -10,6 +10,8 @@ from bot.domain.minutes import edits
 
 from support.meetings.monthly_minutes import MonthlyGroup, owner_of
 
+pytestmark = pytest.mark.extended
+
 FORMS = (
     "Decision: The fee is {day} euros",
     "Decision: We print {day} posters",

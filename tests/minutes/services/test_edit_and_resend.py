@@ -20,6 +20,8 @@ from support.meetings.listed_minutes import (
 )
 from support.meetings.monthly_minutes import after_first_minutes, owner_of, table
 
+pytestmark = pytest.mark.extended
+
 TRIAL = "Decision: The trial will continue until June"
 REWORDINGS = [
     (TRIAL, TRIAL.replace("June", "July"), "Decision: Testing ends in May"),
@@ -377,6 +379,7 @@ def test_question_shows_the_conflict_in_a_long_paragraph(group):
     assert "> … It cost 9000 euros." in conflicts.question(merged)
 
 
+@pytest.mark.essential
 def test_preview_of_a_replaced_edit_is_not_offered_again(group):
     view = group.edit(1, GREEN, FRENCH)
     resend(group, 1, NOTES.replace("green", "red"), prefers_edits=False)

@@ -22,6 +22,8 @@ from support.meetings.live_meeting import make_meeting_group
 from support.meetings.meeting_group import add_meeting
 from support.meetings.scenarios_meetings import add_meeting_now
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def group(database):

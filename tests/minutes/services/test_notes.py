@@ -16,6 +16,8 @@ from templates.whitepaper.documents import words
 from support.databases import stored
 from support.meetings.live_meeting import make_meeting_group
 
+pytestmark = pytest.mark.extended
+
 FAIR = "## Fair\nACTION: Get two written quotes from local firms\n"
 
 

@@ -18,6 +18,8 @@ from support.meetings.monthly_minutes import (
     table,
 )
 
+pytestmark = pytest.mark.extended
+
 ROOM = "1 | Book a room | Anna Tamm | 1 June 2027 | Open"
 NOTES = "Present: Anna Tamm\n\nDecision: Buy a van\n\n" + table(ROOM)
 EDITS = [

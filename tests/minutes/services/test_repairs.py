@@ -22,6 +22,8 @@ from support.meetings.monthly_minutes import (
     table,
 )
 
+pytestmark = pytest.mark.extended
+
 ROOM = "1 | Book a room | Anna Tamm | 1 June 2027 | Open"
 FEE = "Raise the fee to EUR 450"
 JANUARY = f"# Meeting of 12 January 2027\n\nPresent: Anna Tamm\n\nDecision: {FEE}\n\n"

@@ -20,6 +20,8 @@ from support.meetings.saved_notes import (
     withdraw,
 )
 
+pytestmark = pytest.mark.extended
+
 SET_AGAIN = f"## Matters arising\n{ACTION}Completed\n## New business\n{ACTION}"
 LATER = "Monthly meeting, 8 December 2026\n\n"
 
@@ -127,6 +129,7 @@ def test_other_notes_can_set_a_finished_task_again(group, database, first, is_re
     assert stored.column(database, "action_item.status") == ["done", "open"]
 
 
+@pytest.mark.essential
 def test_picking_a_date_is_enough_to_move_notes(group):
     draft = group.do(drafts.parse, "chair", text=ACTION, names=NAMES, held=1)
     group.do(drafts.store, "chair", draft=draft)
@@ -157,6 +160,7 @@ def test_earlier_cancellation_is_not_announced_again(group, database):
     assert withdraw(group).actions == ()
 
 
+@pytest.mark.essential
 def test_older_notes_do_not_close_a_monthly_tasks_later_copy(group, database):
     save(group, f"Monthly meeting, 8 September 2026\n\n{ACTION}", held=None)
     stored.update(database, "action_item", {"status": "done"})

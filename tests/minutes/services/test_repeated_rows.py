@@ -9,6 +9,8 @@ from support.meetings.monthly_minutes import (
     table,
 )
 
+pytestmark = pytest.mark.extended
+
 LOGOS = "1 | Send the logos | All | 1 July 2027 | Open"
 PARTLY = LOGOS.replace("Open", "Done: PT")
 RENUMBERED = LOGOS.replace("1 |", "4 |")
@@ -60,6 +62,7 @@ def test_undone_duplicate_does_not_come_back(group):
     assert group.statuses() == before
 
 
+@pytest.mark.essential
 def test_part_and_meeting_are_asked_for_if_two_parts_share_a_date(group):
     text = f"{HEAD}{table(PARTLY)}\n{HEAD}{table(LOGOS)}"
 
@@ -109,6 +112,7 @@ def test_row_with_a_new_date_above_its_copy_is_asked_about(group, number):
     assert len(group.actions()) == count
 
 
+@pytest.mark.essential
 def test_old_table_is_left_unread_and_stays_in_the_text(group):
     old = table("9 | Print the badges | Anna Tamm | 9 May 2027 | Open")
     group.save(2, old)

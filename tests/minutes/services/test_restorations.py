@@ -10,6 +10,8 @@ from templates.minutes import messages
 from support.meetings.listed_minutes import FRENCH, GREEN, NOTES, ROOM, SLIDES, body
 from support.meetings.monthly_minutes import after_first_minutes
 
+pytestmark = pytest.mark.extended
+
 CHANGES = {
     "added line": lambda group: group.confirm(group.edit(1, ROOM, f"{ROOM}\n{SLIDES}")),
     "deleted line": lambda group: group.confirm(group.edit(1, f"{GREEN}  \n", "")),

@@ -20,6 +20,8 @@ from support.meetings.monthly_minutes import (
     table,
 )
 
+pytestmark = pytest.mark.extended
+
 ROOM = "1 | Book a room | Anna Tamm | 1 June 2027 | Open"
 FEE = "Raise the fee to EUR 450"
 JANUARY = f"# Meeting of 12 January 2027\n\nPresent: Anna Tamm\n\nDecision: {FEE}\n\n"
@@ -54,6 +56,7 @@ def test_outdated_form_corrects_nothing(group):
     assert "less" not in group.record(1).newest.body
 
 
+@pytest.mark.essential
 @pytest.mark.parametrize("keyword", ["values", "typed"])
 @pytest.mark.filterwarnings("ignore::DeprecationWarning")
 def test_released_use_case_still_rewords(group, keyword):
@@ -209,6 +212,7 @@ def test_undo_says_if_the_version_that_applies_was_never_circulated(group, is_re
     assert ("hasn't been circulated" in text) == is_reworded
 
 
+@pytest.mark.essential
 def test_undoing_a_second_circulation_does_not_say_that_no_minutes_stand(group):
     group.reword("Charge more")
     latest = group.record(1).newest

@@ -11,6 +11,8 @@ from bot.services.minutes.notes import drafts
 from support.databases import stored
 from support.meetings.monthly_minutes import MonthlyGroup, owner_of, shown, table
 
+pytestmark = pytest.mark.extended
+
 ROOM = "1 | Book a room | Anna Tamm | 1 June 2027 | Open"
 SLIDES = "2 | Send the slides | Piet Sousa | 1 July 2027 | Open"
 LOGOS = "3 | Send the logos | All | 1 June 2027 | Open"
@@ -351,6 +353,7 @@ def test_share_of_the_work_closes_nothing(group, cell):
     assert group.statuses() == ["open"]
 
 
+@pytest.mark.essential
 def test_completion_saved_before_its_action_is_reported_once(group):
     group.save(2, table(done(ROOM)))
     group.save(1, table(ROOM))

@@ -11,6 +11,8 @@ from bot.services.actions import commands as actions
 from support.groups import TEAM
 from support.meetings.monthly_minutes import MonthlyGroup, owner_of, shown, table
 
+pytestmark = pytest.mark.extended
+
 ROOM = "1 | Book a room | Anna Tamm | 1 June 2027 | Open"
 LOGOS = "3 | Send the logos | All | 1 June 2027 | Open"
 AUGUST = date(2027, 8, 1)
@@ -106,6 +108,7 @@ def test_scope_from_an_edit_outlasts_copies_of_the_cell(group, first, then):
     assert open_owners(group) == OWNERS[then]
 
 
+@pytest.mark.essential
 def test_old_minutes_keep_their_owners_when_saved_again(group):
     group.save(1, room_for("All"))
     group.do(actions.complete, number=2)

@@ -11,6 +11,8 @@ from templates.minutes import live as live_views
 from support.meetings.listed_minutes import FRENCH, NOTES, ROOM, SLIDES, VAN, body, refs
 from support.meetings.monthly_minutes import after_first_minutes, owner_of
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def group(database):
@@ -126,6 +128,7 @@ def test_action_in_both_the_file_and_slack_stays_one(live, heading, day):
     assert (action.title, action.due_on) == ("Send the slides", date(2027, 6, day))
 
 
+@pytest.mark.essential
 def test_full_stop_does_not_reword_a_decision_from_slack(live):
     live.group.decide("We go French.", kind=DecisionKind.CONSENSUS)
     live.save(2, "")

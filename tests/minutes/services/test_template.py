@@ -24,6 +24,8 @@ from support.meetings.monthly_minutes import (
 )
 from support.meetings.saved_notes import NAMES
 
+pytestmark = pytest.mark.extended
+
 ROWS = (
     "1 | Book a room & a bus [2] | Anna Tamm | 1 June 2027 | Open",
     "2 | Send the logos | All | 1 July 2027 | Open",
@@ -140,6 +142,7 @@ def test_edit_and_move_keep_the_other_entries(group):
     assert group.record(3).meeting.attendance == attendance
 
 
+@pytest.mark.essential
 def test_own_minutes_can_be_copied(group):
     before = state(group)
     text = group.record(1).newest.body.replace("July 2027)", "July 2027) - done")
@@ -291,6 +294,7 @@ def test_copy_of_the_printed_minutes_changes_nothing(group):
     assert (state(group), group.decisions()) == before
 
 
+@pytest.mark.essential
 def test_sentence_becomes_an_action_without_retyping(group):
     token = group.preview(2, "It was cold. Piet to see to it by 3 May.").draft.token
     assert len(group.do(drafts.sentences, token=token)) == 2
@@ -421,6 +425,7 @@ def test_same_words_under_two_items_are_saved_and_printed_once_each(group):
     assert minutes.count("Book a room") == 1
 
 
+@pytest.mark.essential
 def test_unreadable_due_date_is_printed_as_written(group):
     row = "| | Pay the rent | Anna | 1 May if the grant arrives | |"
 

@@ -27,6 +27,8 @@ from support.meetings.saved_notes import (
     withdraw,
 )
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def group(database):

@@ -7,6 +7,8 @@ from templates.minutes import document, printing
 
 from support.meetings.monthly_minutes import after_first_minutes
 
+pytestmark = pytest.mark.extended
+
 DRIVER = "We hire a driver for the tour"
 PILOT = "We hire a pilot for the tour"
 NOTES = f"Present: Anna Tamm\n\nDecision: {DRIVER}\nDecision: We buy a van\n"

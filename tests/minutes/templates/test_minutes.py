@@ -195,6 +195,7 @@ def test_files_are_named_after_meeting():
     assert b"default-src 'none'" in page.content
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("length", [10, 3000, 90_000])
 def test_messages_fit_slack_limits(length):
     long = ("word & <tag> " * (length // 10))[:length]

@@ -15,6 +15,8 @@ from support.clocks import Clock
 from support.processes import environment_of
 from support.slack.setup_forms import direct_messages_with
 
+pytestmark = pytest.mark.extended
+
 FAILED = "nightly backup has failed"
 
 

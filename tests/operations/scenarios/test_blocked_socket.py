@@ -20,7 +20,10 @@ from bot.slack import socket_mode
 from support.processes import environment_of, free_port, http_get, run_process, wait_for
 
 # slack_sdk leaves the socket of a refused handshake to the garbage collector.
-pytestmark = pytest.mark.filterwarnings("ignore:unclosed <socket:ResourceWarning")
+pytestmark = [
+    pytest.mark.extended,
+    pytest.mark.filterwarnings("ignore:unclosed <socket:ResourceWarning"),
+]
 
 CONNECTED = "Connected to Slack over Socket Mode."
 RFC_6455_GUID = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11"

@@ -15,6 +15,8 @@ from storage.common import engines
 from support.exchange.exchange_files import CORPUS
 from support.processes import environment_of
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 
 
@@ -254,6 +256,7 @@ def test_version_flag():
     assert re.fullmatch(r"convenor \d+\.\d+\.\d+\n", run("--version").output)
 
 
+@pytest.mark.essential
 def test_missing_extra_prints_install_command(environment, capsys):
     environment.setattr(engines, "find_spec", lambda _: None)
     environment.setattr(sys, "argv", ["convenor", "migrate"])
@@ -266,6 +269,7 @@ def test_missing_extra_prints_install_command(environment, capsys):
     assert command in capsys.readouterr().err
 
 
+@pytest.mark.essential
 @pytest.mark.parametrize("command", ["run", "doctor", "migrate"])
 def test_old_sqlite_is_refused_with_advice(environment, command):
     environment.setattr("sqlite3.sqlite_version_info", (3, 34, 1))

@@ -19,6 +19,8 @@ from support.mail.mail_server import FROM, SmtpHandler, free_port
 from support.processes import wait_for
 from support.slack.setup_forms import direct_messages_with
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def clock():

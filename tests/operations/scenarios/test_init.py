@@ -11,6 +11,8 @@ from bot.cli.application import app
 from bot.playground import manifest
 from bot.settings import load
 
+pytestmark = pytest.mark.extended
+
 ENV = Path(".env")
 
 
@@ -96,6 +98,7 @@ def test_aborted_init_writes_nothing(slack, init):
     assert not ENV.exists()
 
 
+@pytest.mark.essential
 @pytest.mark.parametrize(
     "wrong", [("--bot-token", "xoxb-wrong"), ("--app-token", "xapp-wrong")]
 )

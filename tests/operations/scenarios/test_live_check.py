@@ -16,6 +16,8 @@ from bot.features.registry import RENDERERS
 from support.clocks import tick
 from support.processes import environment_of
 
+pytestmark = pytest.mark.extended
+
 AGREED = ("--live", "--user", "UCHAIR", "--yes")
 VALID = {"blocks": [{"type": "divider"}]}
 
@@ -153,6 +155,7 @@ def test_ctrl_c_cleans_up(slack, client, step):
     assert left_behind(slack) == []
 
 
+@pytest.mark.essential
 @pytest.mark.parametrize("method", ["chat.postMessage", "files.completeUploadExternal"])
 def test_unconfirmed_deletion_is_not_reported_as_done(slack, client, method):
     slack.faults.server_error(99, method=method)
@@ -247,6 +250,7 @@ def test_lost_metadata_and_altered_file_are_noticed(slack, client):
     assert left_behind(slack) == []
 
 
+@pytest.mark.essential
 def test_rejected_examples_are_named_after_a_rate_limit(slack, client):
     slack.faults.rate_limit(2, method="blocks.validate")
     broken = {name: {"blocks": [{"type": "header"}]} for name in "abcde"}
@@ -258,6 +262,7 @@ def test_rejected_examples_are_named_after_a_rate_limit(slack, client):
     assert "Slack rejected f at /: " in result.advice
 
 
+@pytest.mark.essential
 def test_home_and_validation_failures_are_reported(slack):
     slack.installation.home_tab = False
     slack.faults.refuse("unknown_method", method="blocks.validate")

@@ -30,6 +30,8 @@ from support.slack.forms import messages_with, share_practice
 from support.slack.setup_forms import add_admin, set_up
 from who_may.checker import dump
 
+pytestmark = pytest.mark.extended
+
 KEY = "k" * 32
 NEW_KEY = "n" * 32
 OAUTH_SETTINGS = {
@@ -231,6 +233,7 @@ def test_token_is_refreshed_by_one_process_even_after_expiry(host, clock):
     ] * 4
 
 
+@pytest.mark.essential
 def test_failed_refresh_is_retried(host, clock):
     slack = host.slacks["A"]
     slack.installation.rotates = True

@@ -13,6 +13,8 @@ from support.clocks import RunningClock, tick
 from support.groups import TEAM
 from support.processes import wait_for
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 
 

@@ -19,6 +19,8 @@ from support.groups import TEAM
 from support.paper.printed_paper import photo
 from support.processes import wait_for
 
+pytestmark = pytest.mark.extended
+
 ORIGIN = {"user": {"id": "UMEMBER"}, "channel": {"id": "CSIG"}}
 LEASE = timedelta(seconds=60)
 on_both_databases = pytest.mark.parametrize(

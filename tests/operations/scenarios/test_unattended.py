@@ -17,6 +17,8 @@ from bot.services.overview import backups
 
 from support.processes import environment_of, run_process, wait_for
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 on_linux = pytest.mark.skipif(sys.platform != "linux", reason="needs Linux's limits")
 

@@ -23,6 +23,8 @@ from support.clocks import RunningClock, tick
 from support.groups import TEAM
 from support.processes import environment_of
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 AHEAD = "the clock is 400 days ahead of Slack's"
 UNCHECKED = "the clock hasn't been compared with Slack's yet"
@@ -131,6 +133,7 @@ def test_old_backups_wait_for_a_right_clock(first, build, clock, folder):
     assert not expired.exists()
 
 
+@pytest.mark.essential
 @pytest.mark.parametrize(
     ("offset", "problem"),
     [

@@ -15,6 +15,8 @@ from storage.tables.practices import WORDS, is_declared
 
 from support.databases import postgres
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture(params=["sqlite", "postgresql"])
 def kind(request):

@@ -9,6 +9,8 @@ from storage.group import sigs
 from support.groups import TEAM, assign_role
 from support.meetings.meeting_group import add_meeting, seat_members
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 
 
@@ -62,6 +64,7 @@ def test_new_action_shortcut_opens_form(slack, sig):
     assert slack.complaints == []
 
 
+@pytest.mark.essential
 def test_member_of_several_groups_chooses_first(slack, convenor, sig):
     second = second_group(convenor, "UMEMBER")
     add_meeting(

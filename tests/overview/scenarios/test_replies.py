@@ -4,6 +4,8 @@ import pytest
 
 from support.slack.forms import messages_with, share_practice
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 
 

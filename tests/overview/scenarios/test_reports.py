@@ -9,6 +9,8 @@ from docx import Document
 from support.groups import import_sample_group_at
 from support.slack.forms import messages_with
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 
 

@@ -16,6 +16,8 @@ from support.slack.forms import (
     share_practice,
 )
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 
 
@@ -67,6 +69,7 @@ def test_practices_are_found_read_and_paged(slack, sample):
     assert slack.complaints == []
 
 
+@pytest.mark.essential
 def test_new_practice_is_found_immediately(slack, convenor):
     member = slack.person("UMEMBER")
     other = slack.person("UOTHER")
@@ -95,6 +98,7 @@ def test_empty_or_fruitless_search_gives_advice(slack, convenor, text, expected)
     assert expected in ask(slack, slack.person("UMEMBER"), text).text
 
 
+@pytest.mark.essential
 def test_free_text_prefills_practice_form(slack, convenor):
     member = slack.person("UMEMBER")
     answer = ask(slack, member, "Remote heart check & more")

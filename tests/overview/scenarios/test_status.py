@@ -8,6 +8,8 @@ from storage.group import members, sigs
 from support.groups import TEAM, add_caller, import_sample_group_at, onboard
 from support.slack.forms import messages_with
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 
 
@@ -37,6 +39,7 @@ def all_commands(slack, person, *, answer):
     return messages_with(person, CHANNEL, answer)[-1].text
 
 
+@pytest.mark.essential
 def test_member_status_hides_personal_details(slack, convenor):
     member = slack.person("UMEMBER")
 

@@ -19,6 +19,8 @@ from templates.overview.contacts import listing
 from support.groups import TEAM, add_caller
 from who_may.scene import clock
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def member(database):

@@ -40,6 +40,8 @@ from support.meetings.reminder_group import (
 )
 from support.practices.review_group import ReviewGroup
 
+pytestmark = pytest.mark.extended
+
 OVERDUE = date(2026, 11, 9)
 
 

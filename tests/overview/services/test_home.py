@@ -37,6 +37,8 @@ from support.home_group import (
 )
 from support.meetings.meeting_group import add_meeting
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def sig(database):

@@ -25,6 +25,8 @@ from storage.overview.search import records
 from support.factories import NOW, make_content
 from support.groups import add_caller, import_sample_group
 
+pytestmark = pytest.mark.extended
+
 DECLARED = Declaration(has_rights=True, may_publish=True, names_no_patient=True)
 LANGUAGES = {"da", "de", "es", "et", "fi", "fr", "lt", "lv", "nl", "pl", "pt", "sv"}
 

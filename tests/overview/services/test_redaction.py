@@ -15,6 +15,8 @@ from support.databases import stored
 from support.meetings.reminder_group import add_action, add_group
 from support.practices.review_group import ReviewGroup
 
+pytestmark = pytest.mark.extended
+
 NAME = "Maarja Kivisild"
 PERSON = PersonIdentifiers(names=[NAME])
 

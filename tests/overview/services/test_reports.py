@@ -20,6 +20,8 @@ from storage.group import clusters, members, sigs
 from support.exchange.exchange_files import CORPUS
 from support.groups import add_caller, import_sample_group
 
+pytestmark = pytest.mark.extended
+
 NOW = datetime(2021, 11, 15, 12, tzinfo=UTC)
 SAMPLE = json.loads(CORPUS.read_text("utf-8"))
 EXPECTED = SAMPLE["expected"]

@@ -9,6 +9,8 @@ from typer.testing import CliRunner
 from bot.cli.application import app
 from bot.domain.common.clock import system_clock
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def run(tmp_path):
@@ -48,6 +50,7 @@ def test_empty_year_writes_no_files(run, sample, tmp_path):
     assert not (tmp_path / "out").exists()
 
 
+@pytest.mark.essential
 def test_errors_are_printed_as_sentences(run, sample_sqlite, tmp_path):
     assert "There is no group yet." in run("report").output
     shutil.copy(sample_sqlite, tmp_path / "convenor.db")

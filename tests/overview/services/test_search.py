@@ -25,6 +25,8 @@ from tools.search_quality import misses
 from who_may.scene import EXPIRED, Scene, clock
 from who_may.seed import seed_scene
 
+pytestmark = pytest.mark.extended
+
 QUERIES = DATA / "search_queries.tsv"
 # The use case behind each kind's "Open" button.
 OPENERS = {

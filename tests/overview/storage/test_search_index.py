@@ -16,6 +16,8 @@ from support.exchange.exchange_files import import_json, load_corpus
 from support.factories import NOW
 from support.groups import add_caller, import_sample_group
 
+pytestmark = pytest.mark.extended
+
 OLDER = "0002"
 
 

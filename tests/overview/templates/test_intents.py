@@ -124,6 +124,7 @@ def test_cannot_attend_is_recognised_in_any_spelling(cannot):
     assert wish[:2] == ("/meeting", "rsvp")
 
 
+@pytest.mark.extended
 def test_first_regression_set_accuracy():
     right = offered = wrong = 0
     for request in REQUESTS:
@@ -375,6 +376,7 @@ def test_change_without_slash_needs_confirmation(text):
     assert all(wish.asks_first for wish in wanted(text, ALL_COMMANDS))
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(("name", "least_right"), [("a", 149), ("b", 135)])
 def test_regression_sets_with_slots_accuracy(name, least_right):
     path = DATA / f"requests_{name}.tsv"

@@ -29,6 +29,7 @@ def notice_text(reason, *args, more=()):
     return post.text
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("code", CODES)
 def test_notice_shows_no_internal_codes(code):
     for kind in MessageKind:

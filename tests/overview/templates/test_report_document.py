@@ -35,6 +35,8 @@ from support.paper.factories_paper import (
     make_snapshot,
 )
 
+pytestmark = pytest.mark.extended
+
 TODAY = date(2022, 2, 1)
 DAY = date(2021, 5, 1)
 EDITION = PublishedEdition(version="1.0", published_on=DAY, title="Our paper")
@@ -280,6 +282,7 @@ def survey_of(text, *answers, **fields):
     )
 
 
+@pytest.mark.essential
 def test_closed_surveys_are_reported_without_names_or_free_text():
     surveys = (
         survey_of("Allowed?", "Yes", "Yes", choices=("Yes", "No")),

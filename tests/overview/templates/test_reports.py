@@ -27,6 +27,8 @@ from templates.overview import reports as report_views
 from support.groups import add_caller, import_sample_group
 from support.paths import DATA
 
+pytestmark = pytest.mark.extended
+
 GOLDEN = DATA / "golden"
 NOW = datetime(2021, 11, 15, 12, tzinfo=UTC)
 FIGURES = Figures(attended=3, submitted=2, accepted=1, closed_late=1, recommendations=1)

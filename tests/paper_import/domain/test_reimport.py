@@ -28,6 +28,8 @@ from support.paper.factories_paper import (
     make_snapshot,
 )
 
+pytestmark = pytest.mark.extended
+
 SUMMARY = "First line.  \nSecond line.\n\nLast paragraph."
 SECTIONS = (
     make_section("title_page", "generated"),
@@ -254,6 +256,7 @@ def test_editor_side_effects_are_not_edits(quirk):
     assert not result.generated
 
 
+@pytest.mark.essential
 def test_stripped_trailing_spaces_are_restored():
     stripped = re.sub(r" +\n", "\n", DRAFT)
 
@@ -308,6 +311,7 @@ def begin_of(key):
     return re.search(rf"<!-- sig:begin {key} .*-->", DRAFT)[0]
 
 
+@pytest.mark.essential
 @pytest.mark.parametrize(
     ("edit", "message"),
     [

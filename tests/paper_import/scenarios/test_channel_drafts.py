@@ -17,6 +17,8 @@ from support.paper.word_builder import WordBuilder, heading, para
 from support.paper.word_editor import WordEditor
 from support.slack.forms import messages_with
 
+pytestmark = pytest.mark.extended
+
 _ADDITION = "A sentence from the editor."
 
 

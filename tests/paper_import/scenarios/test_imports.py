@@ -21,6 +21,8 @@ from support.paper.scenarios_papers import draft, files
 from support.paper.word_editor import WordEditor
 from support.slack.forms import messages_with
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 
 
@@ -64,6 +66,7 @@ def upload_draft(slack, person, markdown):
     assert person.submit().errors == {}
 
 
+@pytest.mark.essential
 def test_edited_draft_is_previewed_and_imported(slack, convenor, paper):
     chair = slack.person("UCHAIR")
 
@@ -138,6 +141,7 @@ def test_conflict_is_resolved_with_one_press(slack, convenor, paper, label, word
     assert slack.complaints == []
 
 
+@pytest.mark.essential
 def test_one_press_does_not_overwrite_newer_text(slack, convenor, paper):
     chair = slack.person("UCHAIR")
     result = import_with_conflict(slack, convenor, paper)

@@ -20,6 +20,8 @@ from support.paper.scenarios_papers import CHANNEL
 from support.paper.word_editor import WordEditor
 from support.slack.forms import messages_with
 
+pytestmark = pytest.mark.extended
+
 ADDITION = "A sentence from the editor."
 
 

@@ -7,6 +7,8 @@ from bot.cli.application import app
 
 from support.paper.paper_group import INTRODUCTION, seed_paper
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def paper(sqlite_database):

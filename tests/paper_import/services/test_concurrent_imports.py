@@ -16,6 +16,8 @@ from storage.whitepaper import sections
 
 from support.paper.paper_group import INTRODUCTION, seed_paper
 
+pytestmark = pytest.mark.extended
+
 # The first two edit the same sentence; the third edits another.
 BY_FILE = ("Our method.", "As the file says it.")
 IN_SLACK = ("Our method.", "As Slack has it.")

@@ -4,6 +4,8 @@ import pytest
 
 from support.paper.corrected_paper import ONE_SENTENCE, seed_records
 
+pytestmark = pytest.mark.extended
+
 SENTENCE = "Regions should pay for outcomes"
 
 

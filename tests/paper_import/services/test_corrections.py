@@ -49,6 +49,8 @@ from support.paper.corrected_paper import (
     seed_records,
 )
 
+pytestmark = pytest.mark.extended
+
 TABLE_LAYOUT = """{% set c = box.content %}
 #### {{ box.ref }}: {{ c.title }} {{ box.number | string | anchor("p") }}
 
@@ -364,6 +366,7 @@ def test_edits_to_different_paragraphs_are_merged(paper):
     assert paper.practice(1).content.description == in_slack.replace("was", "were")
 
 
+@pytest.mark.essential
 def test_edits_to_one_paragraph_conflict(paper):
     markdown = edited(paper.draft(), ("went down", "fell by"), ("one ward", "a ward"))
     paper.edit_in_slack(1, evidence="Transfers went down 19 %.")

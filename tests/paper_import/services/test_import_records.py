@@ -22,6 +22,8 @@ from support.databases import stored
 from support.factories import NOW
 from support.paper.corrected_paper import NIGHT_LINE, PURPOSE, seed_records
 
+pytestmark = pytest.mark.extended
+
 P1, P2, R1, R2, GROUP = map(RecordKey.parse, ("p-1", "p-2", "r-1", "r-2", "purpose"))
 
 

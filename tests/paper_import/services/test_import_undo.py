@@ -42,6 +42,8 @@ from support.paper.edited_group import (
 from support.paper.open_markdown import OpenMarkdown
 from support.paper.paper_group import seed_paper
 
+pytestmark = pytest.mark.extended
+
 INVITATION = "We invite other networks to send their cases."
 
 
@@ -369,6 +371,7 @@ def test_operator_undoes_imports_newest_first(sqlite_database):
         import_undo.undo_latest_as(*arguments)
 
 
+@pytest.mark.essential
 def test_undo_restores_the_purpose_and_names_what_it_cannot_change(sqlite_database):
     paper = seed_records(sqlite_database)
     markdown = paper.draft().replace("Nurses was", "Nurses were")

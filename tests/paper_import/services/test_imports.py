@@ -24,6 +24,8 @@ from templates.whitepaper.sections import file_of
 
 from support.paper.paper_group import INTRODUCTION, OUTLOOK, seed_paper
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def paper(database):
@@ -129,6 +131,7 @@ def test_unplaced_text_gets_own_section(paper):
     assert "A thought.\n\nAnother." in paper.draft()
 
 
+@pytest.mark.essential
 def test_removed_unplaced_section_is_restored(paper):
     paper.import_unplaced("A thought.")
     paper.update_section(UNPLACED, removed_at=paper.group.clock())
@@ -138,6 +141,7 @@ def test_removed_unplaced_section_is_restored(paper):
     assert paper.body(UNPLACED) == "A thought.\n\nAnother."
 
 
+@pytest.mark.essential
 def test_single_section_file_is_merged(paper):
     file = file_of(paper.stored("introduction")).content.decode()
     paper.write("introduction", INTRODUCTION.replace("thanks", "cordial thanks"))

@@ -33,6 +33,8 @@ from support.paper.word_editor import WordEditor
 from support.paths import DATA
 from support.people import Group
 
+pytestmark = pytest.mark.extended
+
 _DATA = DATA
 MANUSCRIPT = """# Care at a distance
 
@@ -251,6 +253,7 @@ def test_paper_is_distinguished_from_project_description():
     assert not looks_like_a_paper("# Summary\nA.\n# Introduction\nB.\n# References\nC.")
 
 
+@pytest.mark.essential
 def test_cli_imports_pictures_from_files_folder_only(new_paper, sqlite_url, tmp_path):
     folder = tmp_path / "ours"
     folder.mkdir()
@@ -391,6 +394,7 @@ def test_text_replacing_prompt_in_word_fills_section(new_paper, edit, expected):
     assert (plan.generated, plan.unplaced) == ((), "")
 
 
+@pytest.mark.essential
 def test_first_release_draft_imports_without_edition(new_paper):
     body = (_DATA / "first_release_draft.md").read_text("utf-8")
     introduction = re.search("Our mandate.*spring.", body, re.DOTALL)[0]

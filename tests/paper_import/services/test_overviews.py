@@ -24,6 +24,8 @@ from templates.whitepaper.paper_import.findings import advice_for
 
 from support.paper.corrected_paper import NIGHT_LINE, PANEL, seed_records
 
+pytestmark = pytest.mark.extended
+
 GENE_BANK = replace(
     NIGHT_LINE,
     title="Gene bank",

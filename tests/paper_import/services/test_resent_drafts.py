@@ -13,6 +13,8 @@ from templates.whitepaper.paper_import.previews import plain_text
 
 from support.paper.edited_group import next_draft, open_group, without_part
 
+pytestmark = pytest.mark.extended
+
 INVITATION = "We invite other networks to send their cases."
 ADDED = "One region has asked for a second visit before the winter sets in."
 TITLE = "# Digitalisation white paper"

@@ -40,6 +40,8 @@ from support.paper.google_docs import through_google_docs
 from support.paper.open_draft import Kind
 from support.paper.printed_paper import photo
 
+pytestmark = pytest.mark.extended
+
 EDITS = (
     "{old} {new}",
     "{old}\n\n{new}",
@@ -130,6 +132,7 @@ def test_amount_in_another_style_is_saved_and_printed_in_ours(paper):
     assert re.search(r"EUR\s125\s000", draft(paper))
 
 
+@pytest.mark.essential
 def test_unreadable_amount_leads_to_its_form(paper):
     markdown = re.sub(r"EUR\s110\s000", "a lot of money", draft(paper))
 
@@ -297,6 +300,7 @@ def test_theme_without_practices_keeps_its_introduction_in_place(paper):
     assert after.index(heading) < after.index("Skills matter.") < after.index("{#p-7}")
 
 
+@pytest.mark.essential
 def test_new_theme_with_the_practices_of_a_deleted_one_is_no_rename(paper):
     markdown = draft(paper)
     moved = [part_of(markdown, anchor) for anchor in ("p-5", "p-7")]
@@ -631,6 +635,7 @@ def test_paragraph_without_letters_can_be_deleted_in_word():
     assert apply_edits("one\n\n[…]", blocks, BlockEdits({1: []})) == "one"
 
 
+@pytest.mark.essential
 def test_subtitle_can_be_typed_over_the_groups_name(paper):
     text = draft(paper).replace("# Digitalisation white paper", "# Closer to home")
     paper.import_draft(re.sub("\nGood practices and.*", "", text), paper.chair)

@@ -28,6 +28,8 @@ from support.paper.open_markdown import OpenMarkdown
 from support.paper.open_tracked_word import OpenTrackedWord
 from support.paper.open_word import OpenWord
 
+pytestmark = pytest.mark.extended
+
 FORMATS = ("markdown", "word", "tracked")
 QUICK_SEEDS = 3
 # Text that follows from the records, and so may change when they do.

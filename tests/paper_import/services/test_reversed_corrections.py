@@ -12,6 +12,8 @@ from templates.practices.corrections import author_message
 
 from support.paper.corrected_paper import NIGHT_LINE, seed_records
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def paper(database):

@@ -20,6 +20,8 @@ from support.paper.printed_paper import paper
 from support.paper.word_builder import WordBuilder, cell, item, para, row, run, table
 from support.paper.word_editor import reimport_word
 
+pytestmark = pytest.mark.extended
+
 _WORD = re.compile(r"w\d+x")
 _SUFFIXES = [
     "",
@@ -197,6 +199,7 @@ def test_reimported_draft_loses_nothing_silently(markdown, seed):
     author.check(regions["analysis"], result.losses, result.notes)
 
 
+@pytest.mark.essential
 @pytest.mark.parametrize("seed", range(12, 24))
 def test_imported_manuscript_loses_nothing_silently(seed):
     author = RandomAuthor(seed, WordBuilder())

@@ -22,6 +22,8 @@ from support.paper.word_builder import WordBuilder, cell, item, para, row, run, 
 from support.paper.word_editor import WordEditor, reimport_word
 from support.paths import DATA
 
+pytestmark = pytest.mark.extended
+
 _DATA = DATA
 _BOLD = "<w:b/>"
 _HIDDEN = "<w:vanish/>"

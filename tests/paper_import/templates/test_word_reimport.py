@@ -21,6 +21,8 @@ from support.paper.printed_paper import ANALYSIS, SQUARE, paper, photo
 from support.paper.word_editor import WordEditor, reimport_word
 from support.paths import DATA
 
+pytestmark = pytest.mark.extended
+
 _ADDRESS = "<https://example.org/a?b=1&c=2>"
 _WORDS = ("zebras and nurses", "one region", "Ärzte in Łódź", "money, at last")
 _DATA = DATA
@@ -132,6 +134,7 @@ def test_edited_practice_keeps_its_id(word, markdown):
     ]
 
 
+@pytest.mark.essential
 def test_tracked_changes_and_comments_keep_authors(word, markdown):
     word.track("The end.", " Or not.", author="A reviewer")
     word.comment("A quotation", "Whose?", author="An editor")
@@ -147,6 +150,7 @@ def test_tracked_changes_and_comments_keep_authors(word, markdown):
     ]
 
 
+@pytest.mark.essential
 def test_tracked_paragraphs_become_suggestions(word, markdown):
     word.track_deletion("The end.", author="A reviewer")
     word.track_paragraph("A quotation", "A new beginning.", author="An editor")

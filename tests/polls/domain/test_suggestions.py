@@ -20,6 +20,8 @@ from bot.domain.polls.suggestions import outside_hours, suggest_times
 
 from support.factories import NOW
 
+pytestmark = pytest.mark.extended
+
 BRUSSELS = "Europe/Brussels"
 TALLINN = "Europe/Tallinn"
 LISBON = "Europe/Lisbon"

@@ -17,6 +17,8 @@ from support.groups import TEAM
 from support.meetings.factories_meetings import make_meeting
 from support.slack.forms import expand_form, fill, messages_with
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 LINK = "https://meet.example.org/sig"
 DEADLINE = datetime.fromisoformat("2026-11-30T16:00:00+00:00")
@@ -158,6 +160,7 @@ def all_meetings(convenor):
         return meetings.all_meetings(session, sig.id)
 
 
+@pytest.mark.essential
 def test_poll_leads_to_scheduled_meeting(slack, convenor, clock, people):
     chair, member, other = people
     question = create_poll(slack, chair)

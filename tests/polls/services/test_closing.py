@@ -23,6 +23,8 @@ from storage.group import sigs
 from storage.meetings import records as meetings
 from storage.meetings import rsvps
 
+pytestmark = pytest.mark.extended
+
 RESULT = MessageKind.POLL_RESULT
 OVER = MessageKind.POLL_OVER
 REMINDER = MessageKind.POLL_REMINDER

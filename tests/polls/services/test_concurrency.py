@@ -14,6 +14,8 @@ from bot.services.polls import commands as polls
 from storage.group import clusters
 from storage.meetings import records as meetings
 
+pytestmark = pytest.mark.extended
+
 
 def concurrently(*steps):
     """Run the steps concurrently and return their results."""

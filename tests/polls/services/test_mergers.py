@@ -9,6 +9,8 @@ from bot.services import mergers
 
 from support.people import reload
 
+pytestmark = pytest.mark.extended
+
 
 def commit_change(env, kind, old, new):
     """Preview and commit a merger or split as the chair."""

@@ -20,6 +20,8 @@ from storage.group import members, sigs
 from support.groups import add_caller, remove_membership
 from support.people import Group, reload
 
+pytestmark = pytest.mark.extended
+
 REMINDER = MessageKind.POLL_REMINDER
 
 
@@ -173,6 +175,7 @@ def test_vote_on_closed_or_cancelled_poll_is_rejected(env, end, message):
     assert env.view(poll).tally.answered == frozenset()
 
 
+@pytest.mark.essential
 def test_vote_with_outdated_zone_is_not_saved(env):
     poll = env.open()
     env.change(polls.correct_zone, poll, zone="Europe/Lisbon")

@@ -14,6 +14,8 @@ from bot.domain.practices.drafts import (
 )
 from bot.domain.practices.texts import readable_text
 
+pytestmark = pytest.mark.extended
+
 LINK = "https://group.slack.com/archives/C1/p1795309779944441"
 
 

@@ -16,6 +16,8 @@ from bot.domain.practices.duplicates import THRESHOLD, fold_gist, gist_of, most_
 
 from support.paths import DATA
 
+pytestmark = pytest.mark.extended
+
 SAMPLE = DATA / "test_group.json"
 COMPARED = ("title", "title_original", "summary", "organisation", "country")
 OTHER = "Bees, honey and orchards: how a valley keeps its pollinators alive all year"

@@ -11,6 +11,8 @@ from support.slack.forms import (
     share_practice,
 )
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 
 

@@ -22,6 +22,8 @@ from support.slack.forms import (
     submit_for_notes,
 )
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 FORM = as_markdown(ANSWERS).encode()
 

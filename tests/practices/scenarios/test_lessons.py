@@ -11,6 +11,8 @@ from support.slack.forms import (
     required_inputs,
 )
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 TEXT = (
     "We call every patient at home. Visits fell by 38 %. The grant ends in May. "
@@ -100,6 +102,7 @@ def test_sentence_edited_after_choosing_is_offered_again(slack, convenor, member
     assert load_practice(convenor).content.evidence == "Visits fell by 35 %."
 
 
+@pytest.mark.essential
 def test_editor_sets_kinds_without_a_new_revision(slack, convenor, member):
     share(slack, member)
     assign_role(convenor.deps.db, CHANNEL, "UOTHER", "editor", "LV")
@@ -115,6 +118,7 @@ def test_editor_sets_kinds_without_a_new_revision(slack, convenor, member):
     assert practice.revision == 1
 
 
+@pytest.mark.essential
 def test_corrected_choice_leaves_no_copy(slack, convenor, member):
     confirmation = share(slack, member)
     member.press(confirmation, "Add difficulty and advice")

@@ -11,6 +11,8 @@ from bot.domain.common.permissions import Role
 from support.groups import assign_role, import_sample_group_at
 from support.slack.forms import messages_with
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 
 

@@ -11,6 +11,8 @@ from storage.practices import records as practice_rows
 from support.groups import TEAM, assign_role, onboard
 from support.slack.forms import complete_welcome, messages_with, open_more_questions
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 ELSEWHERE = "CELSE"
 TEXT = "A nurse with a tablet\nShe records an ECG. Thanks @other"
@@ -274,6 +276,7 @@ def test_member_of_two_groups_is_asked_which(slack, convenor, two_groups):
     assert other.view["callback_id"] == "practice_idea"
 
 
+@pytest.mark.essential
 def test_group_choice_keeps_message_text(slack, convenor, two_groups):
     member = slack.person("UMEMBER")
     slack.workspace.add_channel(id="COPEN", members=["UMEMBER"])

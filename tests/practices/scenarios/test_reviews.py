@@ -29,6 +29,8 @@ from support.slack.forms import (
     share_practice,
 )
 
+pytestmark = pytest.mark.extended
+
 ACCEPT = scenarios_reviews.ACCEPT | {"equity": "partly"}
 DECLINE = ALL_YES | {"verdict": "decline", "comment": "It is an advertisement."}
 

@@ -31,6 +31,8 @@ from support.slack.forms import (
     submit_for_notes,
 )
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 ANSWERS = {"what": "We call every patient.", "result": "Fewer come back"}
 
@@ -50,6 +52,7 @@ def share_idea(slack, person, **values):
     return messages_with(person, CHANNEL, "has been saved as an idea")[-1]
 
 
+@pytest.mark.essential
 def test_short_form_shares_idea_with_group(slack, convenor, member):
     open_short_form(slack, member, channel=CHANNEL)
     assert field_text(member.view, "where") == "Estonia"
@@ -135,6 +138,7 @@ def test_contact_details_in_place_trigger_warning(slack, convenor, member):
     )
 
 
+@pytest.mark.essential
 def test_newcomer_joins_through_short_form(slack, convenor, member):
     newcomer = slack.person("UNEW")
     open_short_form(slack, newcomer, channel=CHANNEL)
@@ -180,6 +184,7 @@ def test_allow_publication_button_submits_idea(slack, convenor, member):
     assert "review" not in str(request.blocks).lower()
 
 
+@pytest.mark.essential
 def test_untitled_idea_needs_title_for_publication(slack, convenor, member):
     open_short_form(slack, member, channel=CHANNEL)
     what = "We call every patient on their first day at home after an operation."

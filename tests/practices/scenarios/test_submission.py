@@ -16,6 +16,8 @@ from support.slack.forms import (
     share_practice,
 )
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 
 
@@ -30,6 +32,7 @@ def database_url(request):
     return request.getfixturevalue(f"{getattr(request, 'param', 'sqlite')}_url")
 
 
+@pytest.mark.essential
 @on_both_databases
 def test_practice_goes_from_form_to_acceptance(slack, convenor):
     member = slack.person("UMEMBER")

@@ -15,6 +15,8 @@ from support.slack.forms import (
     share_practice,
 )
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 SIMILAR = {
     "title": "In villages: remote heart checks",

@@ -20,6 +20,8 @@ from support import simulated_time
 from support.groups import TEAM, assign_role
 from support.practices.filled_forms import ANSWERS, as_markdown, as_table
 
+pytestmark = pytest.mark.extended
+
 # The sample group's themes have other labels but the same slugs.
 FILLED = ANSWERS | {"themes": "telehealth"}
 
@@ -126,6 +128,7 @@ def test_errors_are_listed_and_nothing_is_imported(run, database, tmp_path):
     assert imported(database) == (0, [])
 
 
+@pytest.mark.essential
 def test_missing_answers_and_encoding_note_are_listed(run, database, tmp_path):
     path = tmp_path / "half.txt"
     path.write_bytes("## Title\nPôle santé".encode("cp1252"))

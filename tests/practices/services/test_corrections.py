@@ -24,6 +24,8 @@ from support.databases import stored
 from support.factories import make_content
 from support.practices.review_group import DECLARED, ReviewGroup
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def group(database):
@@ -257,6 +259,7 @@ def test_correction_that_was_edited_back_takes_no_objection(group, practice):
         object_to(group)
 
 
+@pytest.mark.essential
 def test_restored_correction_takes_no_objection_after_a_later_edit(group, practice):
     correct(group, practice)
     object_to(group)
@@ -342,6 +345,7 @@ def test_nothing_is_left_of_a_correction_that_the_chair_rejected(group, practice
     assert reverse(group, "near_editor", practice).is_whole
 
 
+@pytest.mark.essential
 def test_correction_is_merged_out_of_a_text_that_was_edited_since():
     before = make_content(description="We was alone.\n\nThe region pays.")
     after = replace(before, description="We were alone.\n\nThe region pays.", themes=())

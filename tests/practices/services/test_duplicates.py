@@ -10,6 +10,8 @@ from storage.practices import duplicates
 from support.factories import make_content
 from support.practices.review_group import ReviewGroup
 
+pytestmark = pytest.mark.extended
+
 OTHER = make_content(
     title="Bees and orchards: how a valley keeps its pollinators",
     summary="Honey, hedges and a map of all hives.",

@@ -23,6 +23,8 @@ from storage.practices import records as practice_rows
 from support.factories import make_content
 from support.practices.review_group import ACCEPT, CHANGES, DECLARED, ReviewGroup
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def group(database):

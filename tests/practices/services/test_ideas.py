@@ -18,6 +18,8 @@ from support.factories import make_content
 from support.practices.idea_examples import IDEA_EXAMPLES
 from support.practices.review_group import DECLARED, MEMBERS, ReviewGroup
 
+pytestmark = pytest.mark.extended
+
 IDEA = {
     "what": "We call every patient.",
     "where": "Estonia",

@@ -27,6 +27,8 @@ from support.groups import TEAM, add_caller
 from support.people import CHAIR, EXTERNAL, MEMBER, Group
 from support.practices.filled_forms import ANSWERS, QUESTIONS, as_markdown
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def group(database):

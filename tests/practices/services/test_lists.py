@@ -15,6 +15,8 @@ from storage.tables import AgendaItemRow, AuditEventRow, MeetingRow, PracticeRow
 from support.factories import NOW, make_content
 from support.groups import add_caller, ensure_cluster, import_sample_group
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def sig(database):

@@ -17,6 +17,8 @@ from storage.practices import records as practice_rows
 from support.databases import stored
 from support.practices.review_group import ACCEPT, CHANGES, ReviewGroup
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def group(database):

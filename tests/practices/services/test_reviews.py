@@ -30,6 +30,8 @@ from support.practices.review_group import (
     ReviewGroup,
 )
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def group(database):

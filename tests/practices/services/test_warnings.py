@@ -20,6 +20,8 @@ from storage.practices import records as practice_rows
 from support.factories import make_content
 from support.practices.review_group import DECLARED, ReviewGroup
 
+pytestmark = pytest.mark.extended
+
 OTHER = {
     "title": "Remote heart check in villages",
     "summary": "A nurse with a tablet and a cardiologist on call.",

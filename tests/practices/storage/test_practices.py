@@ -32,6 +32,8 @@ from bot.domain.practices.content import PracticeStage
 from storage.group import clusters, members, networks, sigs, themes
 from storage.practices import records as practices
 
+pytestmark = pytest.mark.extended
+
 NOW = datetime(2026, 11, 21, 12, tzinfo=UTC)
 TODAY = NOW.date()
 FULL = PracticeContent(
@@ -233,6 +235,7 @@ def test_submission_reuses_saved_draft(database, sig):
     assert practice.content == FULL
 
 
+@pytest.mark.essential
 def test_repeated_submission_returns_first_and_releases_number(database, sig):
     first = add_submitted(database, sig)
     with database.begin() as session:

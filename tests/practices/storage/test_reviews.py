@@ -30,6 +30,8 @@ from storage.practices import reviews
 from support.factories import NOW, make_content
 from support.practices.review_group import ACCEPT, ReviewGroup
 
+pytestmark = pytest.mark.extended
+
 FULL = make_content(
     title_original="Digiretsept",
     language="et",

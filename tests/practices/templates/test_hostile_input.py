@@ -219,6 +219,7 @@ def search_results(text, practice):
     return search.results(make_results(" ".join(text[:150].split()[:12]), practice))
 
 
+@pytest.mark.extended
 def test_csv_export_has_no_formulas_or_broken_rows(imported):
     practices = [replace(practice, cluster_name=text) for text, practice, _ in imported]
 

@@ -7,6 +7,8 @@ from PIL import Image, ImageCms
 
 from templates.practices.image_files import shrink_image
 
+pytestmark = pytest.mark.extended
+
 SRGB = ImageCms.ImageCmsProfile(ImageCms.createProfile("sRGB")).tobytes()
 # The first channel is green, and the second red.
 SWAPPED = SRGB.replace(b"rXYZ", b"?XYZ").replace(b"gXYZ", b"rXYZ")

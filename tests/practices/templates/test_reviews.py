@@ -38,6 +38,8 @@ from support.slack.slack_views import (
     untouched_submission,
 )
 
+pytestmark = pytest.mark.extended
+
 HOSTILE_TEXT = st.text(
     st.characters() | st.sampled_from("&<>*_~`|@#!\n\u0301\U0001f468\u200d"),
     max_size=300,

@@ -15,6 +15,8 @@ from storage.group import sigs
 from support.clocks import Clock, tick
 from support.groups import TEAM, assign_role
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 START = datetime(2026, 11, 18, 12, tzinfo=UTC)
 VALUES = {

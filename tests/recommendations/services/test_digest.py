@@ -12,6 +12,8 @@ from bot.services.recommendations import rounds
 from support.meetings.reminder_group import MONDAY, START, deliver, run_between, text_of
 from support.practices.review_group import ReviewGroup
 
+pytestmark = pytest.mark.extended
+
 VALUES = {"title": "Vouchers", "statement": "Do it.", "addressees": ["regional"]}
 
 

@@ -22,6 +22,8 @@ from storage.common.database import open_database
 
 from support.people import Group, reload
 
+pytestmark = pytest.mark.extended
+
 VALUES = {"title": "Vouchers", "statement": "Do it.", "addressees": ["regional"]}
 ONE = "UONE"
 OTHER = "UOTHER"

@@ -35,6 +35,8 @@ from support.factories import make_content
 from support.paper.paper_group import seed_paper
 from support.practices.review_group import DECLARED
 
+pytestmark = pytest.mark.extended
+
 VALUES = {
     "title": "Let vouchers cross borders",
     "statement": "Regions should let vouchers be spent elsewhere.",
@@ -576,6 +578,7 @@ def test_proposer_is_not_assumed_to_support_a_new_substance(ctx):
     assert waiting(ctx) == ["R-1"]
 
 
+@pytest.mark.essential
 def test_change_of_substance_can_be_marked_editorial(ctx):
     adopt_despite_objection(ctx)
     reword(ctx, "substance")
@@ -606,6 +609,7 @@ def test_silence_leaves_the_decision_to_the_chair(ctx):
     assert logged(ctx) == []
 
 
+@pytest.mark.essential
 def test_late_objection_reaches_the_chair_once_and_changes_no_result(ctx):
     propose(ctx)
     consult(ctx)

@@ -14,6 +14,8 @@ from support.databases import queries
 from support.factories import NOW
 from support.paper.factories_paper import make_recommendation
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def sig(database):

@@ -61,6 +61,7 @@ def make_view(text, status=RecommendationStatus.DISCUSSED):
     )
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("text", HOSTILE)
 def test_recommendation_messages_escape_input(text):
     view = make_view(text)

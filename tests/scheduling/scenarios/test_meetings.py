@@ -15,6 +15,8 @@ from storage.meetings import series
 from support.groups import TEAM, assign_role
 from support.slack.forms import expand_form, messages_with
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 
 
@@ -84,6 +86,7 @@ def load_all(convenor):
         return meetings.all_meetings(session, sig.id), series.of_group(session, sig.id)
 
 
+@pytest.mark.essential
 def test_series_is_previewed_saved_and_announced(slack, convenor, chair):
     day = second_tuesday()
     skipped = (day.month + 1) % 12 + 1

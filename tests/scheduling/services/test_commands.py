@@ -29,6 +29,8 @@ from templates.scheduling import messages
 from support.groups import TEAM, add_caller
 from support.meetings.factories_meetings import make_meeting
 
+pytestmark = pytest.mark.extended
+
 NOW = datetime(2026, 11, 20, 9, tzinfo=UTC)
 NOTICES = {
     MessageKind.MEETING_ANNOUNCED,

@@ -31,6 +31,8 @@ from storage.tables import MeetingRow, MeetingSeriesRow, OutboxRow
 
 from support.groups import TEAM, add_caller
 
+pytestmark = pytest.mark.extended
+
 NOW = datetime(2020, 12, 20, 9, tzinfo=UTC)
 FORM = {
     "title": "Monthly meeting",
@@ -384,6 +386,7 @@ def test_regional_holiday_of_cluster_counts(database, chair, sig):
     assert meeting.starts_local.date() == date(2021, 7, 3)
 
 
+@pytest.mark.essential
 @pytest.mark.parametrize(
     ("choice", "status", "day"),
     [

@@ -23,6 +23,8 @@ from support.groups import TEAM, add_caller
 from support.meetings.factories_meetings import make_meeting
 from support.meetings.planned_meetings import CHANNEL, LEASE, START, change, schedule
 
+pytestmark = pytest.mark.extended
+
 BRUSSELS = ZoneInfo("Europe/Brussels")
 
 

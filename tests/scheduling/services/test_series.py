@@ -26,6 +26,8 @@ from storage.tables import OutboxRow
 
 from support.groups import TEAM, add_caller
 
+pytestmark = pytest.mark.extended
+
 NOW = datetime(2020, 12, 20, 9, tzinfo=UTC)
 FORM = {
     "title": "Monthly meeting",

@@ -19,6 +19,8 @@ from support.groups import TEAM
 from support.paper.factories_paper import default_paper
 from support.slack.forms import messages_with
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 QUESTION = "What would help you most next year? <!channel>"
 ANNOUNCEMENT = "Survey for all clusters"
@@ -111,6 +113,7 @@ def answer(slack, person, text, **values):
     assert person.submit().errors == {}
 
 
+@pytest.mark.essential
 def test_survey_runs_from_question_to_results(slack, convenor, clock, people):
     chair, member, other = people
     preview = send_survey(slack, chair, member, choices="Money for pilots\n\n R&D ")

@@ -26,6 +26,8 @@ from support.exchange.exchange_files import load_corpus
 from support.factories import NOW, make_content
 from support.people import Group, reload
 
+pytestmark = pytest.mark.extended
+
 FORM = {"text": "What would help you most?", "until": "2026-12-04"}
 ASKED = MessageKind.CALL_ASKED
 REMINDER = MessageKind.CALL_REMINDER

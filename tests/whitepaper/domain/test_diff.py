@@ -12,6 +12,8 @@ from bot.domain.common.comparing.diff import (
 )
 from bot.domain.common.comparing.merging import merge, merge_order, merge_texts
 
+pytestmark = pytest.mark.extended
+
 short_lists = st.lists(st.integers(0, 3), max_size=30)
 # Long enough to be split at unique items.
 long_list_pairs = st.integers(330, 360).flatmap(

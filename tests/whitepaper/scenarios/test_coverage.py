@@ -21,6 +21,8 @@ from support.paper.scenarios_papers import CHANNEL, draft, files
 from support.practices.review_group import DECLARED
 from support.slack.forms import messages_with, share_practice
 
+pytestmark = pytest.mark.extended
+
 PNG = b"\x89PNG\r\n\x1a\n"
 
 

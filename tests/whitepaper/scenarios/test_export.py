@@ -22,6 +22,8 @@ from support.groups import assign_role
 from support.paper.factories_paper import make_practice, make_snapshot
 from support.slack.forms import messages_with
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 # The progress message in its final state, once the upload is confirmed.
 DONE = re.compile(r"\*Edition .* of the white paper as [^.…]+\.$", re.MULTILINE)
@@ -154,6 +156,7 @@ def test_canvas_export_creates_private_canvas(slack, convenor, edition):
     assert slack.complaints == []
 
 
+@pytest.mark.essential
 def test_free_workspace_uses_channel_canvas(slack, convenor, edition):
     slack.installation.scopes |= {"canvases:write"}
     member = slack.person("UMEMBER")
@@ -175,6 +178,7 @@ def test_free_workspace_uses_channel_canvas(slack, convenor, edition):
     assert slack.complaints == []
 
 
+@pytest.mark.essential
 def test_canvas_falls_back_to_html(slack, convenor, edition):
     slack.installation.scopes -= {"canvases:write"}
     member = slack.person("UMEMBER")

@@ -24,6 +24,8 @@ from support.paper.corrected_paper import NIGHT_LINE, seed_records
 from support.paper.edited_group import part_of
 from support.practices.review_group import DECLARED
 
+pytestmark = pytest.mark.extended
+
 RESULT = "Visits fell by 38 %."
 REPORTS = (
     ("Home calls", "EE", "The grant ends in May.", ("funding",)),
@@ -132,6 +134,7 @@ def test_corrections_in_word_do_not_bring_the_originals_back(paper):
     assert "“The grant ends in May. We applied again.”" in analysis(paper)
 
 
+@pytest.mark.essential
 def test_result_is_corrected_in_a_draft_that_printed_it_in_the_text(paper):
     paper.edit_in_slack(3, difficulties="")
     snapshot, as_of = paper.do(editions.load_snapshot)
@@ -243,6 +246,7 @@ def test_older_file_keeps_the_obstacles_that_were_added_since(paper):
     assert "with language (P-6)." in analysis(paper)
 
 
+@pytest.mark.essential
 def test_edited_subsection_of_an_older_file_gains_what_is_new(paper):
     word = open_word(paper)
     word.append("(Latvia, P-6): “Nobody", " (sic)")

@@ -15,6 +15,8 @@ from storage.whitepaper import editions
 
 from support.paper.paper_group import INTRODUCTION, seed_paper
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def paper(sqlite_database):

@@ -18,6 +18,8 @@ from support.meetings.meeting_group import add_meeting
 from support.meetings.reminder_group import add_group
 from support.practices.review_group import ACCEPT, ReviewGroup
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def group(database):

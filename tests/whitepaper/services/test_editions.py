@@ -26,6 +26,8 @@ from support.factories import make_content
 from support.paper.paper_group import seed_paper
 from support.practices.review_group import DECLARED
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def paper(database):
@@ -250,6 +252,7 @@ def test_withdrawal_needs_valid_reason(paper, reason):
         paper.do(publishing.withdraw, paper.chair, version="1.0", reason=reason)
 
 
+@pytest.mark.essential
 def test_draft_or_withdrawn_edition_cannot_be_withdrawn(paper):
     accept_practice(paper)
     paper.draft()

@@ -31,6 +31,8 @@ from templates.whitepaper.paper_import.previews import plain_text
 from support.paper.corrected_paper import NIGHT_LINE, STATEMENT, seed_records
 from support.paper.factories_paper import make_recommendation
 
+pytestmark = pytest.mark.extended
+
 NEWS = "What is new"
 DAY_LINE = replace(NIGHT_LINE, title="Day line", evidence="Waiting times fell by 12%.")
 REWRITTEN = "We are proud that Day line has joined us this year."
@@ -734,6 +736,7 @@ def test_edit_in_an_older_draft_is_merged_with_later_news(paper):
     assert "brings the practice “Day line” (P-3) and the rec" in shown(paper)
 
 
+@pytest.mark.essential
 def test_title_of_a_dropped_recommendation_is_no_wrong_quotation(paper):
     publish(paper)
     paper.add(DAY_LINE)
@@ -798,6 +801,7 @@ def test_resolving_a_conflict_keeps_what_was_added_since(paper):
     assert shown(paper) == before.replace("presents", "collects")
 
 
+@pytest.mark.essential
 def test_conflict_over_a_result_ends_with_its_practice(paper):
     older = draft(paper)
     paper.edit_in_slack(1, evidence="Transfers went down 19 %.")

@@ -23,6 +23,8 @@ from templates.whitepaper.documents.drafts import build_draft
 from support.exchange.exchange_files import export_json, import_json
 from support.paper.corrected_paper import PANEL, seed_records
 
+pytestmark = pytest.mark.extended
+
 KIND = MessageKind.PAPER_SELECTION
 
 
@@ -102,6 +104,7 @@ def test_each_author_gets_one_message_for_a_batch(paper):
     )
 
 
+@pytest.mark.essential
 def test_one_message_reports_both_directions(paper):
     leave_out(paper, "P-1")
     deliver(paper)

@@ -15,6 +15,8 @@ from support.factories import NOW, make_content
 from support.paper.paper_group import seed_paper
 from support.practices.review_group import DECLARED
 
+pytestmark = pytest.mark.extended
+
 PERMISSIONS = {
     "conflicts": Permission.IMPORT_WHITEPAPER,
     "draft": Permission.DRAFT_WHITEPAPER,

@@ -18,6 +18,8 @@ from support.hostile_texts import MORE_TEXTS, TEXTS
 from support.paper.paper_group import INTRODUCTION, OUTLOOK, seed_paper
 from support.practices.review_group import DECLARED
 
+pytestmark = pytest.mark.extended
+
 DERIVED_PARTS = {
     # The edition's number, date, citation and history.
     "title-page",

@@ -30,6 +30,8 @@ from templates.whitepaper.documents.export import export
 from support.paper.edited_group import next_draft, open_group, preview_file
 from support.paper.photos import grainy_photo
 
+pytestmark = pytest.mark.extended
+
 FIRST, SECOND, THIRD = (grainy_photo(seed, (120, 90)) for seed in range(3))
 
 
@@ -241,6 +243,7 @@ def test_removal_deletes_a_picture_that_came_from_word(paper):
     assert copies(paper, shrink_image(SECOND)) == 0
 
 
+@pytest.mark.essential
 def test_expired_upload_leaves_no_picture_but_undo_and_history_keep_theirs(paper):
     word_file = exported(paper)
     import_id = import_picture(paper, word_file, SECOND)

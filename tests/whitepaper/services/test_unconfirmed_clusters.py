@@ -14,6 +14,8 @@ from templates.whitepaper import checks
 
 from support.paper.paper_group import seed_paper
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def paper(database):

@@ -35,6 +35,8 @@ from storage.whitepaper import papers as whitepaper
 
 from support.paper.factories_paper import default_paper
 
+pytestmark = pytest.mark.extended
+
 NOW = datetime(2026, 11, 21, 12, tzinfo=UTC)
 BODY = "Line one.\r\n\r\n\ttab | pipe \u00a0 end  \n\n\n"
 

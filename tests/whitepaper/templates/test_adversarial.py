@@ -29,6 +29,8 @@ from support.paper.factories_paper import (
 )
 from support.paper.paper_readers import READERS, collapse_spaces, our_page
 
+pytestmark = pytest.mark.extended
+
 ENTRIES = load("adversarial.json")["entries"]
 SLACK_LIMIT = 3000
 HANDWRITTEN = {

@@ -34,6 +34,8 @@ from support.paper.factories_paper import (
     make_snapshot,
 )
 
+pytestmark = pytest.mark.extended
+
 TODAY = date(2021, 12, 1)
 PRACTICES = (
     make_practice(1, title="Alder"),
@@ -178,6 +180,7 @@ def after(before, ref, move, other=""):
     return order and " ".join(order)
 
 
+@pytest.mark.essential
 @pytest.mark.parametrize(
     ("ref", "move", "other", "expected"),
     [
@@ -216,6 +219,7 @@ def test_record_that_is_put_back_returns_to_its_place():
     assert headings(draft(order).markdown, "p") == "P-4 P-3 P-1 P-2"
 
 
+@pytest.mark.essential
 def test_every_one_of_250_practices_is_on_a_page_that_slack_accepts():
     many = tuple(make_practice(n, title=f"<{n}> " * 25) for n in range(1, 251))
     groups = contents_groups(snapshot(practices=many), as_of=TODAY)

@@ -11,7 +11,10 @@ from templates.whitepaper.documents.canvas import canvas_text
 from support.hostile_texts import MORE_TEXTS, TEXTS
 from support.paper.printed_paper import GREEK, SQUARE, paper
 
+pytestmark = pytest.mark.extended
 
+
+@pytest.mark.essential
 def test_canvas_has_content_without_internal_markup():
     text = canvas_text(paper(), pictures=[SQUARE])
 

@@ -30,6 +30,8 @@ from support.paper.factories_paper import (
     make_snapshot,
 )
 
+pytestmark = pytest.mark.extended
+
 HOSTILE = "<!channel> ]( $x$ | *北京* \U0001f680 &lt; `y` " * 6
 
 
@@ -101,6 +103,7 @@ def test_markdown_is_same_with_and_without_charts(snapshot, sample_draft):
     assert "coverage.png" in sample_draft.files()
 
 
+@pytest.mark.essential
 def test_missing_typst_omits_charts_or_raises(monkeypatch, sample_draft):
     monkeypatch.setitem(sys.modules, "typst", None)
 

@@ -26,6 +26,8 @@ from support.paper.factories_paper import (
     make_snapshot,
 )
 
+pytestmark = pytest.mark.extended
+
 HOSTILE = "<script>*x*</script> [a](javascript:1)"
 
 
@@ -40,6 +42,7 @@ def draft_markdown(custom, **changes):
     return documents.build_draft(snapshot, as_of=AS_OF, custom=custom).markdown
 
 
+@pytest.mark.essential
 def test_no_templates_change_nothing(tmp_path):
     assert custom_templates.load(None) is NO_CUSTOM_TEMPLATES
     assert draft_markdown(custom_templates.load(tmp_path)) == draft_markdown(
@@ -98,6 +101,7 @@ def test_builtin_templates_work_as_custom_templates(tmp_path):
     )
 
 
+@pytest.mark.essential
 @pytest.mark.parametrize(
     ("source", "line", "message"),
     [

@@ -43,6 +43,8 @@ from support.paper.factories_paper import (
 from support.paper.paper_readers import READERS, our_page
 from support.paths import DATA, ROOT
 
+pytestmark = pytest.mark.extended
+
 GOLDEN = DATA / "golden"
 LATER = date(2021, 12, 15)
 

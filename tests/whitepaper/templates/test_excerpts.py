@@ -24,6 +24,8 @@ from support.paper.factories_paper import (
     make_snapshot,
 )
 
+pytestmark = pytest.mark.extended
+
 CLAIM = "Fuel use fell by 45%."
 FILLER = "The crews kept their logs on board. "
 CAVEAT = "However, the audit found these figures wrong."
@@ -82,6 +84,7 @@ def test_result_is_quoted_whole_or_not_at_all(result, sentences):
         assert ("45%" in text) == (CAVEAT in text)
 
 
+@pytest.mark.essential
 def test_result_cut_from_a_long_section_keeps_the_rest_of_its_paragraph():
     draft = draft_with(
         description=f"Results\n{CLAIM} {CAVEAT}\n\n{FILLER * 80}", evidence=CLAIM

@@ -32,6 +32,8 @@ from support.paper.factories_paper import (
 )
 from support.paper.printed_paper import photo
 
+pytestmark = pytest.mark.extended
+
 
 def draft_with(*practices):
     return documents.build_draft(make_snapshot(practices=practices), as_of=AS_OF)

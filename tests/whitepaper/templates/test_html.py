@@ -31,6 +31,8 @@ from support.paper.factories_paper import (
 from support.paper.paper_readers import Page, collapse_spaces, our_page
 from support.paper.printed_paper import SQUARE
 
+pytestmark = pytest.mark.extended
+
 CASES = [
     f"#### P-{n}: A {{#p-{n}}}\n\nSee [it].\n\n" for n in range(PRACTICES_PER_BATCH + 2)
 ]

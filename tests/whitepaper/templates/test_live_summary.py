@@ -16,6 +16,8 @@ from templates.whitepaper.documents import publications, summaries
 from support.paper.factories_paper import AS_OF, corpus_snapshot, make_recommendation
 from support.paper.young_group import short_practice, young_group
 
+pytestmark = pytest.mark.extended
+
 OPENING = "Europe lacks buyers."
 CORRECTED = "Outpatient visits fell by 27% in the first year, across 390 patients."
 NEW = make_recommendation(3, statement="Regions should pay for outcomes.")

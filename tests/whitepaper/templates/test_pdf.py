@@ -24,6 +24,8 @@ from support.hostile_texts import MORE_TEXTS, TEXTS
 from support.paper.factories_paper import make_practice
 from support.paper.printed_paper import ANALYSIS, CYRILLIC, GREEK, LATIN, SQUARE, paper
 
+pytestmark = pytest.mark.extended
+
 # Strings that would execute if they were interpreted as Typst.
 CODE = [
     '#panic("a")',

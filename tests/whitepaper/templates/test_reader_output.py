@@ -38,6 +38,8 @@ from support.paper.young_group import (
     young_group,
 )
 
+pytestmark = pytest.mark.extended
+
 PLACEHOLDER = re.compile(r"To be written|\byet\b|no idea|n/a|\bgap\b|None|<!--")
 LONG_TITLE = "White paper of the Digital Health SIG"
 

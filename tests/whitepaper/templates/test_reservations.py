@@ -26,6 +26,8 @@ from support.paper.factories_paper import (
     make_snapshot,
 )
 
+pytestmark = pytest.mark.extended
+
 RESULT = "Fuel costs fell by 52%."
 ALDER = Cluster(key="a", name="Alder", country="EE")
 STOPPED = {"stage": PracticeStage.STOPPED, "start": "2019-03"}

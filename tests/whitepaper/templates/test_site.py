@@ -21,6 +21,8 @@ from support.paper.factories_paper import (
 )
 from support.paper.printed_paper import photo
 
+pytestmark = pytest.mark.extended
+
 ADVICE = make_recommendation(
     7, title="Pay for outcomes", statement="First.\n\nSecond.", dissent="Too early."
 )

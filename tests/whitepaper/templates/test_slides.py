@@ -28,6 +28,8 @@ from support.paper.factories_paper import (
 )
 from support.paper.printed_paper import photo
 
+pytestmark = pytest.mark.extended
+
 LONG = "Regions should pay. " * 140 + "But only after a trial."
 
 

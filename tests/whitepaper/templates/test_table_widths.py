@@ -22,6 +22,8 @@ from templates.whitepaper.documents.pdf import render_pdf
 from support.paper.factories_paper import AS_OF, make_practice, make_snapshot
 from support.paper.printed_paper import photo
 
+pytestmark = pytest.mark.extended
+
 HEAD = "---\ndate: 2026-01-05\nlayout: position\naccent: 123F73\ndesign: 2\n---\n\n"
 MARGIN = 66  # points, less what punctuation may overhang
 PROSE = "Small companies with a prototype and a clinical partner in the region"

@@ -20,6 +20,8 @@ from support.hostile_texts import MORE_TEXTS, TEXTS
 from support.paper.factories_paper import make_practice
 from support.paper.printed_paper import CYRILLIC, GREEK, LATIN, SQUARE, paper
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture(scope="module")
 def exported():

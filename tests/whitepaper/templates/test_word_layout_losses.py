@@ -16,6 +16,8 @@ from support.paper import word_builder as w
 from support.paper.printed_paper import SQUARE, paper, photo
 from support.paper.word_editor import reimport_word
 
+pytestmark = pytest.mark.extended
+
 PHOTO = photo((400, 400))  # printed 100 mm wide
 
 

@@ -13,6 +13,8 @@ from support.factories import make_content
 from support.paper.factories_paper import AS_OF
 from support.paper.young_group import short_practice, young_group
 
+pytestmark = pytest.mark.extended
+
 RESULT = "Waiting times fell by 30%."
 DESCRIPTION = f"Nurses triage referrals by video. {RESULT} Two clinics take part."
 

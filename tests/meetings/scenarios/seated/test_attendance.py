@@ -13,6 +13,8 @@ from support.groups import TEAM
 from support.meetings.meeting_group import add_meeting, change, invite_guest, read
 from support.slack.forms import messages_with
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 
 
@@ -107,6 +109,7 @@ def test_attendance_is_editable_until_minutes_are_approved(slack, db, sig, meeti
     assert "attendance_mark" not in str(reply.blocks)
 
 
+@pytest.mark.essential
 def test_concurrent_edit_shows_both_versions(slack, db, sig, meeting):
     chair = open_form(slack)
     with db.begin() as session:

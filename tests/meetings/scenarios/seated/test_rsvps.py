@@ -21,6 +21,8 @@ from support.processes import wait_for
 from support.slack.forms import messages_with
 from who_may.checker import dump
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 
 
@@ -95,6 +97,7 @@ def test_substitute_need_not_be_named(slack, db, card, meeting):
     slack.wait_until(lambda: messages_with(member, CHANNEL, "a colleague as your"))
 
 
+@pytest.mark.essential
 def test_substitute_is_validated_and_counts_as_attending(slack, db, card, meeting):
     member = slack.person("UMEMBER")
     (message,) = [m for m in member.messages(CHANNEL) if m.text == "Come?"]

@@ -14,6 +14,8 @@ from support.groups import TEAM, assign_role
 from support.meetings.meeting_group import add_meeting, invite_guest
 from support.slack.forms import messages_with
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 
 

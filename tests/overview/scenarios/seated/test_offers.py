@@ -4,6 +4,8 @@ import pytest
 
 from support.slack.forms import messages_with
 
+pytestmark = pytest.mark.extended
+
 
 def answer_to(slack, user, text):
     """Send the bot a direct message and return its reply."""

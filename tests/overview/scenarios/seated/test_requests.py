@@ -11,6 +11,8 @@ from bot.services.waiting.notifications import is_unwanted
 from support.meetings.meeting_group import add_meeting, change
 from support.slack.forms import messages_with
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 
 
@@ -189,6 +191,7 @@ def test_rsvp_request_is_saved_after_one_click(member, meeting):
     assert "not attending" in member.press(question, "Yes").text
 
 
+@pytest.mark.essential
 def test_decision_is_found_by_topic(slack, chair, meeting):
     chair.form("we agreed that the paper appears under an open licence")
     assert chair.person.submit().errors == {}
@@ -262,6 +265,7 @@ def test_who_has_not_answered_covers_everything_open(slack, chair, meeting):
     assert "they have” closes" in chair.say("what is the deadline?").text
 
 
+@pytest.mark.essential
 @pytest.mark.parametrize(
     ("text", "answer", "button", "next_answer"),
     [

@@ -12,6 +12,8 @@ from support.groups import TEAM, assign_role
 from support.home_group import add_workload
 from support.slack.forms import messages_with
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 MEETING = ["Agenda", "Attending", "Maybe", "Not attending", "Send a substitute"]
 

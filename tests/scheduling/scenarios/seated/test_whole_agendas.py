@@ -14,6 +14,8 @@ from support.meetings.meeting_group import add_items, add_meeting, change, read
 from support.meetings.scenarios_meetings import run_command
 from support.slack.forms import messages_with
 
+pytestmark = pytest.mark.extended
+
 TOPICS = ["Welcome", "Review of actions", "Fees", "AOB"]
 AGENDA = "\n- ".join(["Agenda", *TOPICS])
 
@@ -98,6 +100,7 @@ def test_edited_message_is_previewed_again(slack, db, sig, meeting, chair):
     assert titles(db, sig, meeting) == []
 
 
+@pytest.mark.essential
 def test_full_or_cancelled_meeting_is_unchanged(slack, db, sig, meeting, chair):
     post = send(slack, chair, AGENDA)
     add_items(db, sig.id, meeting, *map(str, range(58)))

@@ -15,6 +15,8 @@ from support.factories import NOW
 from support.groups import onboard
 from support.meetings.reminder_group import add_group
 
+pytestmark = pytest.mark.extended
+
 
 def write(group, user, body, key="analysis"):
     stored = group.section(key)

@@ -21,6 +21,8 @@ from storage.whitepaper import papers as whitepaper
 from support.paper.paper_group import PaperFixture
 from support.people import Group
 
+pytestmark = pytest.mark.extended
+
 STANDARD = [section.key for section in DEFAULT_SECTIONS]
 
 

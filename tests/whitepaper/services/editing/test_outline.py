@@ -22,6 +22,8 @@ from storage.whitepaper import sections as section_rows
 
 from support.groups import add_caller
 
+pytestmark = pytest.mark.extended
+
 BODY = "  Line one.  \r\n\r\n\tTwo | three\u00a0\n"
 
 

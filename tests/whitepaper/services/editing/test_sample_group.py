@@ -12,6 +12,8 @@ from templates.whitepaper.documents.words import amount
 from support.groups import import_sample_group
 from support.paper.factories_paper import load
 
+pytestmark = pytest.mark.extended
+
 EXPECTED = load("corpus.json")["expected"]
 AS_OF = date.fromisoformat(EXPECTED["as_of"])
 

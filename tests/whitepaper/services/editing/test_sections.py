@@ -19,6 +19,8 @@ from bot.services.whitepaper.paper_import import commands as whitepaper_imports
 from storage.whitepaper import sections as section_rows
 from templates.whitepaper import sections as section_views
 
+pytestmark = pytest.mark.extended
+
 BODY = "  Line one.  \r\n\r\n\tTwo | three\u00a0\n"
 
 
