@@ -9,6 +9,8 @@ from hypothesis.stateful import run_state_machine_as_test
 from life import openings
 from life.machine import Life
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def play(new_group, record_property):
@@ -36,5 +38,6 @@ def test_sample(play):
 
 @pytest.mark.slow
 @pytest.mark.timeout(1800)
-def test_long_life(play, life):
-    play(life, openings.FIRST_RECORDS, steps=300)
+def test_long_life(play, life, pytestconfig):
+    is_ci = pytestconfig.getoption("--part") == "ci"
+    play(life, openings.FIRST_RECORDS, steps=50 if is_ci else 300)

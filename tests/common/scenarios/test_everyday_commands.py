@@ -13,6 +13,8 @@ from support.meetings.scenarios_meetings import (
 )
 from support.paper.scenarios_papers import write_outlook
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def chair(slack, convenor):
@@ -25,6 +27,7 @@ def open_form(slack, chair, command, text):
     return str(chair.view)
 
 
+@pytest.mark.essential
 def test_action_is_added_listed_and_removed_after_a_confirmation(slack, chair):
     text = "add @member Draft :shrug: survey"
     chair.press(run_command(slack, chair, "/action", text, "Is this right"), "Save")
@@ -39,6 +42,7 @@ def test_action_is_added_listed_and_removed_after_a_confirmation(slack, chair):
     run_command(slack, chair, "/action", "list @member", "for <@UMEMBER>: 1")
 
 
+@pytest.mark.essential
 def test_series_is_scheduled_and_its_reminders_are_changed(slack, chair):
     text = "Board first Monday of every month 10:00 with @member"
     form = open_form(slack, chair, "/meeting", text)

@@ -30,6 +30,7 @@ from support.exchange.exchange_files import (
     find_record,
     import_errors,
     import_json,
+    read_errors,
     seed_database,
 )
 from support.exchange.exchange_full import (
@@ -46,6 +47,8 @@ from support.exchange.exchange_small import (
     with_comments,
     with_minutes,
 )
+
+pytestmark = pytest.mark.extended
 
 UID = "3f0c4a52-2f0e-4f6e-a5b6-b5a0a2d7f001"
 BEGAN = datetime(2026, 11, 20, 9, 2, 7, tzinfo=UTC)
@@ -370,13 +373,20 @@ def test_older_file_does_not_reschedule_held_meeting(database, corpus):
         ),
     ],
 )
-def test_invalid_meeting_field_is_reported(sqlite_database, change, expected):
+def test_invalid_meeting_field_is_reported(change, expected):
     group = full_group()
     find_record(group, "meetings", MEETING).update(change)
 
-    (problem,) = import_errors(sqlite_database, group)
+    (problem,) = read_errors(group)
 
     assert problem.startswith(f"meetings[11] {MEETING}: {expected}")
+
+
+def test_invalid_meeting_is_not_imported(sqlite_database):
+    group = full_group()
+    find_record(group, "meetings", MEETING).update(sequence=-1)
+
+    assert import_errors(sqlite_database, group) == read_errors(group)
 
 
 @pytest.mark.parametrize(
@@ -464,6 +474,7 @@ def test_existing_notes_minutes_and_ballots_are_not_overwritten(
     )
 
 
+@pytest.mark.essential
 def test_series_are_imported_only_if_group_has_none(database, file, tmp_path):
     file["meeting_series"] = SERIES
     file["meetings"][0] |= {"series": "S-1", "occurs_on": "2026-11-03"}

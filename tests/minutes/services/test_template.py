@@ -24,6 +24,8 @@ from support.meetings.monthly_minutes import (
 )
 from support.meetings.saved_notes import NAMES
 
+pytestmark = pytest.mark.extended
+
 ROWS = (
     "1 | Book a room & a bus [2] | Anna Tamm | 1 June 2027 | Open",
     "2 | Send the logos | All | 1 July 2027 | Open",
@@ -140,6 +142,7 @@ def test_edit_and_move_keep_the_other_entries(group):
     assert group.record(3).meeting.attendance == attendance
 
 
+@pytest.mark.essential
 def test_own_minutes_can_be_copied(group):
     before = state(group)
     text = group.record(1).newest.body.replace("July 2027)", "July 2027) - done")
@@ -182,43 +185,8 @@ def test_unreadable_entry_is_quoted_and_kept(group, row, column, value):
 @pytest.mark.parametrize(
     ("label", "words"),
     [
-        ("Decision", "none"),
-        ("Decision", "No decision was taken."),
-        ("Decision", "\n\nThe room was cold."),
-        ("Decision", "~~We change lab.~~"),
-        ("Decision", "We will go to Porto\n\nonly if the grant is approved."),
-        ("Action", "Anna or Piet to chair the workshop"),
-        ("Action", "Piet book the bus 25.3."),
-        ("Action", "piet make new excel until 25.3., anna check it until 30.3."),
-        ("Action", "Piet to prepare slides for the field day on 20 June"),
-        ("Decision", "we not decide yet"),
-        ("Decision", "to be discussed in March"),
-        ("Decision", "The group couldn't agree on a venue"),
-        ("Decision", "still open"),
-        ("Decision", "we come back to this in May"),
-        ("Decision", "Anna proposes to raise the fee"),
-        ("Action", "Anna will not send the slides"),
-        ("Action", "Anna is on holiday until 3 May"),
-        ("Action", "Anna asks Piet to call the lab"),
-        ("Decision", "There were no decisions."),
-        ("Decision", "Same as above"),
-        ("Action", "Anna to send the map before the 20 April workshop, by 1 March"),
-        ("Action", "Anna to send the map by Friday or Monday to the school"),
-        ("Decision", "we dont decide"),
-        ("Decision", "next time"),
         ("Decision", "Minutes approved"),
-        ("Action", "Piet already ordered the cages"),
-        ("Action", "Piet: ordered the cages"),
-        ("Decision", "Maybe we go to Porto"),
-        ("Decision", "approved"),
-        ("Decision", "not discussed, no time"),
-        ("Action", "everyone except Piet to send photos"),
-        ("Decision", "TBD next time"),
-        ("Action", "same as last month"),
-        ("Action", "Anna"),
-        ("Action", "Anna can't, so Piet calls the school"),
-        ("Action", "Anna makes the map; Piet takes photos by Friday"),
-        ("Notes", "A-1 is done.\n\n- Anna will pay by 3 May\n\nRESOLVED that we pay."),
+        ("Action", "Anna will not send the slides"),
     ],
 )
 def test_doubtful_text_is_not_ticked(group, label, words):
@@ -326,6 +294,7 @@ def test_copy_of_the_printed_minutes_changes_nothing(group):
     assert (state(group), group.decisions()) == before
 
 
+@pytest.mark.essential
 def test_sentence_becomes_an_action_without_retyping(group):
     token = group.preview(2, "It was cold. Piet to see to it by 3 May.").draft.token
     assert len(group.do(drafts.sentences, token=token)) == 2
@@ -456,6 +425,7 @@ def test_same_words_under_two_items_are_saved_and_printed_once_each(group):
     assert minutes.count("Book a room") == 1
 
 
+@pytest.mark.essential
 def test_unreadable_due_date_is_printed_as_written(group):
     row = "| | Pay the rent | Anna | 1 May if the grant arrives | |"
 

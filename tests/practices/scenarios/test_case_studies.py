@@ -12,6 +12,8 @@ from support.groups import assign_role
 from support.practices.scenarios_reviews import load_practice
 from support.slack.forms import field_text, messages_with, open_short_form
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 ROWS = {
     "Region": "Tartu, Estonia",
@@ -69,6 +71,7 @@ def test_case_study_is_neither_the_offline_form_nor_a_spreadsheet(make, rows):
     assert classify(name, data).kind is ContentKind.PRACTICE
 
 
+@pytest.mark.essential
 def test_word_table_fills_in_the_form(slack, convenor, member):
     direct = slack.workspace.direct_channel(member.id).id
     member.upload(direct, "case study.docx", as_table(ROWS))

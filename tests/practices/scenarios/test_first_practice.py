@@ -15,6 +15,8 @@ from support.slack.forms import (
     required_inputs,
 )
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 ANSWERS = {
     "title": "Calls after discharge",
@@ -68,6 +70,7 @@ def test_form_asks_for_what_it_needs_from_the_start(slack, member, user):
     assert not forms.read_values(person.view)["publish"]
 
 
+@pytest.mark.essential
 def test_chairs_own_practice_is_ready_for_the_draft(slack, convenor, chair):
     receipt = share(slack, chair)
 
@@ -90,6 +93,7 @@ def test_members_receipt_has_one_main_button(slack, convenor, member):
     assert buttons(receipt) == {"Add difficulty and advice": "primary", "Edit": None}
 
 
+@pytest.mark.essential
 def test_practice_for_the_group_is_never_printable(slack, convenor, chair):
     receipt = share(slack, chair, "group")
 

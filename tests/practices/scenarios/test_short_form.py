@@ -32,6 +32,8 @@ from support.slack.forms import (
     submit_for_notes,
 )
 
+pytestmark = pytest.mark.extended
+
 CHANNEL = "CSIG"
 ANSWERS = {"what": "We call every patient.", "result": "Fewer come back"}
 COMPLETE = ANSWERS | {"title": "Calls", "where": "Estonia", "publish": "publish"}
@@ -70,6 +72,7 @@ def share_idea(slack, person, **values):
     return messages_with(person, CHANNEL, "has been saved as an idea")[-1]
 
 
+@pytest.mark.essential
 def test_short_form_shares_idea_with_group(slack, convenor, member):
     open_short_form(slack, member, channel=CHANNEL)
     assert field_text(member.view, "where") == "Estonia"
@@ -151,6 +154,7 @@ def test_contact_details_in_place_trigger_warning(slack, convenor, member):
     slack.wait_until(lambda: messages_with(member, CHANNEL, "has been sent"))
 
 
+@pytest.mark.essential
 def test_newcomer_joins_through_short_form(slack, convenor, member):
     newcomer = slack.person("UNEW")
     open_short_form(slack, newcomer, channel=CHANNEL)
@@ -196,6 +200,7 @@ def test_allow_publication_button_submits_idea(slack, convenor, member):
     assert "review" not in str(request.blocks).lower()
 
 
+@pytest.mark.essential
 def test_untitled_idea_needs_title_for_publication(slack, convenor, member):
     open_short_form(slack, member, channel=CHANNEL)
     what = "We call every patient on their first day at home after an operation."

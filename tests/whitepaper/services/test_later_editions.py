@@ -8,6 +8,7 @@ from bot.domain.practices import PracticeStatus
 from bot.domain.practices.short_form import ShortFormAnswers
 from bot.domain.whitepaper.assembly import assemble
 from bot.domain.whitepaper.editors_check.checks import PaperProblem, check
+from bot.domain.whitepaper.editors_check.country_lists import wrong_origins
 from bot.domain.whitepaper.markup.markers import Region, split_regions, with_bodies
 from bot.domain.whitepaper.models import SUMMARY
 from bot.domain.whitepaper.paper_import.conflicts import (
@@ -29,6 +30,8 @@ from templates.whitepaper.paper_import.previews import plain_text
 
 from support.paper.corrected_paper import NIGHT_LINE, STATEMENT, seed_records
 from support.paper.factories_paper import make_recommendation
+
+pytestmark = pytest.mark.extended
 
 NEWS = "What is new"
 DAY_LINE = replace(NIGHT_LINE, title="Day line", evidence="Waiting times fell by 12%.")
@@ -583,11 +586,19 @@ def test_countries_in_a_reworded_opening_are_checked(paper, opening, total):
         ("In the first edition, our cases came from Spain and Portugal.", 0),
     ],
 )
-def test_countries_are_checked_in_any_section(paper, sentence, total):
-    paper.add(replace(DAY_LINE, country="IT", nuts=None))
-    paper.write("introduction", f"Hello.\n\n{sentence}")
+def test_wrong_list_of_countries_is_found(sentence, total):
+    found = wrong_origins(sentence, {"EE", "LV", "IT"}, set())
 
-    assert len(findings(paper, PaperProblem.WRONG_COUNTRIES)) == total
+    assert len(list(found)) == total
+
+
+def test_countries_are_checked_in_any_section(paper):
+    right = "Our examples come from Estonia, Latvia and Italy."
+    wrong = "The practices are drawn from Estonia and Latvia."
+    paper.add(replace(DAY_LINE, country="IT", nuts=None))
+    paper.write("introduction", f"{right}\n\n{wrong}")
+
+    assert len(findings(paper, PaperProblem.WRONG_COUNTRIES)) == 1
 
 
 def test_both_totals_are_recounted_if_the_countries_were_cut(paper):
@@ -725,6 +736,7 @@ def test_edit_in_an_older_draft_is_merged_with_later_news(paper):
     assert "brings the practice “Day line” (P-3) and the rec" in shown(paper)
 
 
+@pytest.mark.essential
 def test_title_of_a_dropped_recommendation_is_no_wrong_quotation(paper):
     publish(paper)
     paper.add(DAY_LINE)
@@ -789,6 +801,7 @@ def test_resolving_a_conflict_keeps_what_was_added_since(paper):
     assert shown(paper) == before.replace("presents", "collects")
 
 
+@pytest.mark.essential
 def test_conflict_over_a_result_ends_with_its_practice(paper):
     older = draft(paper)
     paper.edit_in_slack(1, evidence="Transfers went down 19 %.")
