@@ -152,6 +152,7 @@ def day(empty):
     return empty
 
 
+@pytest.mark.essential
 def test_three_commands_and_two_forms_give_a_paper(empty):
     empty.set_up()
     empty.type(empty.chair, "/practice")
