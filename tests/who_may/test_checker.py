@@ -132,6 +132,7 @@ def test_problems_are_described(snapshot, function, case, expected):
     assert checker.problems(function, case, snapshot, ROLES) == expected
 
 
+@pytest.mark.extended
 def test_own_data_rule_excludes_expired_guest(snapshot):
     def checks_access(clock, caller):
         require_access(clock, caller)
@@ -173,6 +174,7 @@ def test_all_use_cases_are_discovered():
             assert (name in use_cases) is takes_caller
 
 
+@pytest.mark.extended
 def test_snapshot_reset_undoes_changes(snapshot):
     unchecked(snapshot.reset().database, checker.clock, caller=_chair(snapshot))
     assert snapshot.changes() == ["audit_event"]
