@@ -53,7 +53,6 @@ _COMMANDS = (
         ],
         use_case=edition_service.save_edition,
         help="create a draft of the white paper",
-        button="Create draft",
         rank=1,
         intents=(
             IntentSpec(Effect.CHANGES, "Create a new draft of the white paper"),

@@ -232,8 +232,7 @@ def _continue(request: Request) -> None:
     if practice.status is PracticeStatus.IDEA and is_own:
         _open_idea(request, practice)
     elif practice.status is PracticeStatus.DRAFT and is_from_text(practice):
-        omits_author = request.value.endswith(short_form.WITHOUT_AUTHOR)
-        omissions = [short_form.AUTHOR_LEFT_OUT] if omits_author else []
+        omissions = [short_form.AUTHOR_LEFT_OUT] if target.omits_author else []
         open_draft(request, practice, omissions=omissions)
     else:
         long_form_handlers.open_long_form(request, practice)

@@ -13,6 +13,8 @@ from templates.common.text import mrkdwn, truncate
 
 ALL = "help_all"
 _SHORT_LENGTH = 5
+# It declares no button, because an error must not offer a step that posts something.
+_MAIN_JOBS = {"/whitepaper draft": "Create draft"}
 UNRANKED = 100
 # What anyone in the workspace can do: their first command makes them a member.
 _GENERAL = frozenset(
@@ -122,6 +124,10 @@ class Help:
         """Return the lines for a role that a button can run without arguments."""
         allowed = [permission for permission in TABLE if role in permission.roles]
         lines = self._allowed_lines(command, allowed)
+        lines = [
+            line._replace(button=_MAIN_JOBS.get(line.example, line.button))
+            for line in lines
+        ]
         lines = [line for line in lines if line.button and line.example.count(" ") == 1]
         # The chair is more likely to schedule a meeting than to read its agenda.
         return sorted(lines, key=lambda ln: (ln.rank == UNRANKED, ln.needs in _GENERAL))

@@ -39,15 +39,19 @@ class PracticeTarget:
     """The practice, revision and group that a button refers to.
 
     The revision is the one the user saw. The group is needed in direct messages, where
-    no channel identifies it.
+    no channel identifies it. ``omits_author`` says that a name was left out of a draft,
+    which keeps no trace of it.
     """
 
     practice_id: int
     revision: int | None = None
     sig_id: int | None = None
+    omits_author: bool = False
 
     def __str__(self) -> str:
-        numbers = (self.practice_id, self.revision, self.sig_id)
+        numbers = [self.practice_id, self.revision, self.sig_id]
+        if self.omits_author:
+            numbers.append(1)
         return ":".join("" if number is None else str(number) for number in numbers)
 
 
@@ -59,14 +63,20 @@ def read_target(value: str) -> PracticeTarget:
     revision = next(fields, None)
     sig_id = next(fields, None)
     return PracticeTarget(
-        practice_id=practice_id or 0, revision=revision, sig_id=sig_id
+        practice_id=practice_id or 0,
+        revision=revision,
+        sig_id=sig_id,
+        omits_author=any(fields),
     )
 
 
-def value_of(practice: Practice) -> str:
+def value_of(practice: Practice, *, omits_author: bool = False) -> str:
     """Encode the practice, its revision and its group as a button value."""
     target = PracticeTarget(
-        practice_id=practice.id, revision=practice.revision, sig_id=practice.sig_id
+        practice_id=practice.id,
+        revision=practice.revision,
+        sig_id=practice.sig_id,
+        omits_author=omits_author,
     )
     return str(target)
 

@@ -51,8 +51,6 @@ from templates.practices.form import (
 MORE = "practice_more_questions"
 CONSENT = "practice_consent"
 NEWCOMER_VALUE = "practice_first_value"
-# Ends a button's value. The draft itself keeps no trace of the name.
-WITHOUT_AUTHOR = ":::1"
 AUTHOR_LEFT_OUT = "I left out the author's details and any greeting or date."
 # Slack's limit for a plain text input
 # (https://docs.slack.dev/reference/block-kit/block-elements/plain-text-input-element).
@@ -243,7 +241,7 @@ def recognised(
         "could. No one else can see it until you share it."
     )
     text = "\n".join((text, *map(mrkdwn, omissions)))
-    value = practice_buttons.value_of(draft) + (WITHOUT_AUTHOR if omits_author else "")
+    value = practice_buttons.value_of(draft, omits_author=omits_author)
     review = button(
         "Check and share", practice_buttons.CONTINUE, value, style="primary"
     )

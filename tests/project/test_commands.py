@@ -105,3 +105,7 @@ def test_messages_recommend_only_commands_that_exist():
 
     # "in" continues a sentence, and "/meeting reply" is the name of an intent.
     assert unknown <= {"/sig in", "/meeting in", "/meeting reply"}
+
+
+def test_drafting_is_the_papers_most_useful_button():
+    assert HELP.most_useful("/whitepaper", Role.CHAIR)[0].button == "Create draft"
