@@ -167,7 +167,10 @@ def accepted(practice: Practice) -> Post:
     if practice.is_left_out or not is_printable:
         line += f". {publication}"
     heading = "These practices of yours have been accepted. Thank you!"
-    return combined.listable(paragraph(text), heading, line)
+    # Authors in Slack get their one follow-up question separately.
+    is_asked = open_lessons(practice) and practice.author_user_id is None
+    question = [lessons_button(practice)] if is_asked else []
+    return combined.listable(paragraph(text, *question), heading, line)
 
 
 def rejected(practice: Practice) -> Post:

@@ -134,6 +134,7 @@ def test_draft_is_saved_and_resumed_on_phone(sign_in):
     expect(find_message(member, "Our first idea” has been sent")).to_be_visible()
     send(member, "/practice")
     form.get_by_role("button", name="More questions").click()
+    expect(form.get_by_text("1 of 2")).to_be_visible()
     form.get_by_label("Title", exact=True).fill("Half a thought")
     form.get_by_role("button", name="Save and finish later").click()
     expect(form.get_by_text("has been saved")).to_be_visible()
@@ -155,6 +156,7 @@ def test_rich_text_is_restored_and_imported_from_file(sign_in, tmp_path):
     expect(find_message(member, "has been sent")).to_be_visible()
     send(member, "/practice")
     form.get_by_role("button", name="More questions").click()
+    expect(form.get_by_text("1 of 2")).to_be_visible()
     form.get_by_label("Title", exact=True).fill("Formatted in the demo")
     text = "Two steps:\n1. a *nurse* comes\n  - with a tablet"
     form.get_by_label("The approach").fill(text)
@@ -238,7 +240,8 @@ def test_text_survives_closing_the_form_at_once(sign_in, consents):
     send(member, "/practice")
     form = member.get_by_role("dialog")
     form.get_by_label("The approach").fill("Typed in a hurry")
-    form.get_by_role("checkbox").set_checked(consents)
+    if consents:
+        form.get_by_label("For the white paper").check()
     member.keyboard.press("Escape")
     expect(form).to_be_hidden()
 

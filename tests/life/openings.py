@@ -14,7 +14,7 @@ def share_and_accept(group):
             text = group.write(person, "practice_idea")
             practices.share(person, what=f"{text} {thanks}")
     group.chair.type("/practice review").press("inbox_accept_all")
-    assert "2 practices accepted" in group.chair.last.reply
+    assert "3 practices accepted" in group.chair.last.reply
 
 
 def rewrite_everything(group):

@@ -851,7 +851,7 @@ def test_guest_shares_a_practice_from_the_call(group, slack):
     guest.press(call, "Share a practice")
 
     slack.wait_until(lambda: guest.view)
-    guest.fill(ANSWERS)
+    guest.fill(ANSWERS | {"title": "Calls", "publish": "publish"})
     assert guest.submit().errors == {}
 
 

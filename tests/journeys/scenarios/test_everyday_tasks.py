@@ -77,7 +77,7 @@ def open_tasks(user):
 
 
 def share_a_practice(user):
-    user.press(open_tasks(user), "Share a practice")
+    user.type("/practice")
     user.choose("Permission to publish", "For the white paper")
     user.send(
         "has been submitted",

@@ -74,6 +74,10 @@ def test_text_below_a_table_is_not_part_of_its_last_row():
         "Best regards,\nAda",
         "Thanks,\nAda",
         "Thanks, Ada",
+        "Cheers,\nAda",
+        "- Author: Ada Example",
+        "## Author: Ada Example",
+        "Author: Ada Example, project manager at the cluster of the county.",
         "Kind regards, Ada Example",
     ],
 )

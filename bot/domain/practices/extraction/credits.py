@@ -75,9 +75,12 @@ def _split_labelled(section: TextSection) -> tuple[list[str], TextSection]:
     """Split a section such as "Author" after the lines that describe the person."""
     if section.topic not in _TOPICS and not _is_sign_off(section.heading):
         return [], section
-    details = [*takewhile(_is_detail, section.lines)]
-    if not section.level:  # a label has only its own line
-        details = details[:1]
+    if section.level:
+        details = [*takewhile(_is_detail, section.lines)]
+    else:  # a label has only its own line
+        value = section.lines[0]
+        is_name_and_role = len(value) <= _MAX_LINE_LENGTH and _starts_with_name(value)
+        details = [value] if is_name_and_role or _is_detail(value) else []
     is_personal = any(map(_is_personal, details))
     is_named = any(details) and section.topic != "contact"
     if section.body and not (is_personal or is_named):

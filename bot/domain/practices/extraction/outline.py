@@ -72,8 +72,10 @@ class TextSection:
     @property
     def has_heading(self) -> bool:
         """Whether it is marked, or is a short line above sentences or a list."""
+        if self.is_marked or self.topic in BRIEF_TOPICS:
+            return self.is_marked
         has_text = any(line.endswith(".") or _is_item(line) for line in self.lines)
-        return self.is_marked or (self.level == _UNMARKED and has_text)
+        return self.level == _UNMARKED and has_text
 
 
 def as_text(sections: Iterable[TextSection]) -> str:
@@ -143,7 +145,8 @@ def _new_section(
     label = _LABEL.fullmatch(text.removeprefix("- "))
     topic = topic_of(label[1]) if label else ""
     is_item = _is_item(line)
-    if label and topic and (topic in BRIEF_TOPICS or not (is_item or marked)):
+    is_fact = topic in BRIEF_TOPICS or topic == "author"
+    if label and topic and (is_fact or not (is_item or marked)):
         return TextSection(label[1].strip(), topic, lines=[label[2].replace("\t", " ")])
     text = text.replace("\t", " ")
     lookup = topic_of if is_first or label else topic_of_subheading

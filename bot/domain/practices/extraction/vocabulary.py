@@ -110,7 +110,8 @@ what what, solution, solutions, description, detailed description, summary, abst
   in breve, in short
 other method, methods, methodology, conclusion, conclusions, partners, stakeholders,
   target group, fazit, partner, projektpartner, zielgruppe, partenaires, metodología,
-  socios, thank you, thanks, questions, vielen dank, merci, gracias, grazie
+  socios, thank you, thanks, questions, vielen dank, merci, gracias, grazie, cheers,
+  many thanks
 author author, authors, author s, author name, written by, prepared by, submitted by,
   contributed by, compiled by, autor, autorin, autoren, verfasser, auteur, auteure,
   auteurs, autora, autores, autore, autori, forfatter, författare, tekijä, szerző
