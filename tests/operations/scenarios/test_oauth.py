@@ -144,7 +144,7 @@ def test_workspaces_are_isolated_and_tokens_encrypted(host):
     (second, other) = host.group("B")
 
     share_practice(second, other, channel="CB")
-    second.wait_until(lambda: messages_with(other, "CB", "has been submitted"))
+    second.wait_until(lambda: messages_with(other, "CB", "has been accepted"))
     one.open_home()
     first.wait_until(lambda: one.home)
 

@@ -20,6 +20,7 @@ from support.factories import NOW
 from support.groups import TEAM, assign_role
 from support.home_group import add_workload
 from support.meetings.meeting_group import add_meeting, seat_members
+from support.paper.scenarios_papers import write_outlook
 from support.slack.forms import messages_with
 
 CHANNEL = "CSIG"
@@ -331,7 +332,8 @@ def submit_welcome(slack, person):
 
 
 @pytest.mark.slow
-def test_paper_is_drafted_and_opened_from_home(slack, sig):
+def test_paper_is_drafted_and_opened_from_home(slack, convenor, sig):
+    write_outlook(convenor.deps.db)
     chair = open_home(slack, "UCHAIR")
     chair.press(chair.home, "Create draft")
     slack.wait_until(lambda: messages_with(chair, CHANNEL, "*Edition 0.1*"))
