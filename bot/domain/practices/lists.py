@@ -31,7 +31,8 @@ def with_lists(document: RichDocument) -> RichDocument:
     markers = [*_MARKER.finditer(text)]
     numbers = [int(marker["number"]) for marker in markers if marker["number"]]
     # A single dash may be a minus, and numbers that don't count up may be dates.
-    is_list = len(markers) > 1 or any("•" in marker[0] for marker in markers)
+    signs = [marker[0].strip()[-1] for marker in markers]
+    is_list = len(set(signs)) < len(signs) or "•" in signs
     counts_up = all(new in {1, old + 1} for old, new in pairwise([0, *numbers]))
     if not (is_list and counts_up):
         return document

@@ -117,7 +117,6 @@ def test_export_without_editions_suggests_drafting(slack, convenor):
 @pytest.mark.parametrize(
     ("text", "expected"),
     [
-        ("", "md, html, pdf, docx, canvas"),
         ("rtf", "md, html, pdf, docx, canvas"),
         ("pdf 7.7", "There's no edition 7.7"),
         ("pdf <!channel>", "There's no edition"),
@@ -262,3 +261,11 @@ def test_markdown_of_a_draft_shows_no_ids(slack, convenor, edition):
 
     assert file.name == "white-paper-0.1.md"
     assert b"{#" not in member.download(file)
+
+
+def test_export_without_a_format_is_the_pdf(slack, convenor, edition):
+    member = slack.person("UMEMBER")
+
+    member.command("/whitepaper", "export", channel=CHANNEL)
+
+    slack.wait_until(lambda: ".pdf" in str([m.files for m in member.direct_messages()]))
