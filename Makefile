@@ -58,14 +58,11 @@ demo: $(READY)  ## try everything on this machine, without Slack
 	$(BIN)/convenor demo $(ARGS)
 
 # Many tests wait for a message or a process, so use more workers than cores.
-PROCESSES := 3
-WORKERS = -n $(PROCESSES) --dist loadfile --no-loadscope-reorder
+WORKERS := -n 3 --dist loadfile --no-loadscope-reorder
 
 # FEATURE=meetings runs one folder of tests/; AT="2028-02-29T12:00+00:00" sets the time.
 PYTEST = $(BIN)/pytest $(WORKERS) $(FEATURE:%=tests/%) $(if $(AT),--at "$(AT)") $(ARGS)
 
-# These wait little, and each worker spends half a minute collecting tests.
-test: PROCESSES := 2
 test: $(TOOLS)  ## every feature, without extended, slow, browser, crash and PostgreSQL tests
 	$(PYTEST) --part quick
 

@@ -49,7 +49,7 @@ def bench_acks(folder, rounds):
             submit_welcome(person)
         compare("a command, p50", commands, command_times(slack, rounds), 1)
         for name, fill in (
-            ("three answers", fill_idea),
+            ("a short practice", fill_idea),
             ("a whole practice", fill_practice),
         ):
             alone, together = form_times(slack, rounds, fill)
@@ -110,7 +110,8 @@ def running_bot(folder, script):
 
 
 def fill_idea(_, person):
-    person.fill({name: rare_words() for name in ("what", "where", "result")})
+    person.fill({name: rare_words() for name in ("title", "what", "where", "result")})
+    person.fill({"publish": "publish"})
 
 
 def fill_practice(slack, person):
