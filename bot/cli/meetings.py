@@ -183,9 +183,11 @@ def _doubt(draft: NotesDraft) -> str:
             "This file seems to cover several meetings. Specify one of them with "
             "--meeting, or send the file to Convenor in Slack to choose a part."
         )
+    other = draft.readings[0].meeting
+    likely = "another meeting" if other in {None, draft.meeting} else f"M-{other}"
     return (
         f"These notes point to M-{draft.meeting}, which already has minutes, but may "
-        f"be for M-{draft.readings[0].meeting}. Specify the meeting with --meeting."
+        f"be for {likely}. Specify the meeting with --meeting."
     )
 
 
@@ -287,11 +289,8 @@ def remarks(preview: NotesPreview, *, with_earlier: bool) -> Iterator[str]:
             f"{meeting.ref} already has minutes. These will replace them as a new "
             "version."
         )
-    if draft.merged and draft.merged.replaced_edits:
-        yield (
-            f"These notes replace {count(draft.merged.replaced_edits, 'edited line')}. "
-            "To compare both versions and choose, send them in Slack."
-        )
+    for edit in draft.correction.lost if draft.correction else ():
+        yield f"Edit not carried over: {edit.after or f'(deleted) {edit.before}'}"
     yield from _questions(draft)
     if draft.is_attendance_only:
         yield (

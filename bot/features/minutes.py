@@ -115,6 +115,9 @@ FEATURE = Feature(
         MessageKind.MINUTES_WITHDRAWN: renderer(
             withdrawals.load_correction, withdrawal_views.correction
         ),
+        MessageKind.MINUTES_CORRECTED: renderer(
+            minutes_commands.load_answered, minutes_messages.suggestion_answered
+        ),
         MessageKind.MINUTES_CORRECTION: renderer(
             minutes_commands.load_correction, minutes_messages.correction
         ),

@@ -1,4 +1,4 @@
-"""Edit the text of minutes in a form, or replace it with a file."""
+"""Propose a text for the minutes, in a form or as a file."""
 
 from dataclasses import replace
 from functools import partial
@@ -9,80 +9,86 @@ from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.files.encodings import decode_unambiguous
 from bot.domain.common.pasting.wrapped_links import unwrap_links
 from bot.domain.minutes import MinutesSource, MinutesVersion, lists
-from bot.domain.minutes.text import fits_form, normalise_spacing, tidy_body
+from bot.domain.minutes.drafts import Correction
+from bot.domain.minutes.text import normalise_spacing, tidy_body
 from bot.sandbox import run
 from bot.services.minutes import commands as minutes_commands
-from bot.services.minutes import live
+from bot.services.minutes.notes import drafts, typed_text
 from bot.slack import files as slack_files
 from bot.slack.router import AfterAck, Request, Router
+from handlers.group.buttons import group_button
+from handlers.group.names import slack_names
 from handlers.minutes import notes
 from templates.common import forms
-from templates.common.messages import Post
 from templates.minutes import document, markdown
 from templates.minutes import messages as minutes_messages
 from templates.minutes import modals as minutes_modals
-from templates.minutes.buttons import MinutesButton
+from templates.minutes.buttons import CorrectButton, MinutesButton
 
 _SAVE_AS = "Please save it as plain text (UTF-8)."
 
 
 def bind(on: Router) -> None:
     on.action(minutes_messages.EDIT, handler=_edit)
+    on.action(minutes_messages.ANSWER, handler=_answer_suggestion)
     on.action(minutes_messages.EDIT_LISTS, handler=notes.edit_lists)
     on.action(minutes_messages.UPLOAD, handler=_upload)
     on.form(minutes_modals.TEXT_FORM, on_submit=_submit_text)
     on.form(minutes_modals.FILE_FORM, on_submit=_submit_file)
 
 
-def _load_for_edit(request: Request) -> tuple[minutes_modals.EditBase, str]:
-    """Return the base revision and the text of the minutes."""
-    button = request.value_as(MinutesButton)
-    record = request.read(minutes_commands.get_for_edit, number=button.number)
-    base = minutes_modals.EditBase(
-        record.meeting.number, record.revision, record.takes_in
+def _base_of(
+    request: Request, record: MinutesSource, answer_id: int = 0
+) -> minutes_modals.EditBase:
+    return minutes_modals.EditBase(
+        record.meeting.number,
+        record.revision,
+        record.takes_in,
+        request.caller.sig.id,
+        answer_id,
     )
-    return base, document.text_of(record)
 
 
 def _edit(request: Request) -> None:
-    base, text = _load_for_edit(request)
-    if fits_form(lists.own_text(text)):
-        request.open_modal(minutes_modals.text_form(base, text))
-    else:
-        request.open_modal(minutes_modals.file_form(base, minutes_messages.TOO_LONG))
+    _open_form(request, request.value_as(MinutesButton).number)
+
+
+def _answer_suggestion(request: Request) -> None:
+    request, button = group_button(request, CorrectButton)
+    _open_form(request, button.number, button.answer_id)
+
+
+def _open_form(request: Request, number: int, answer_id: int = 0) -> None:
+    record = request.read(minutes_commands.get_for_edit, number=number)
+    unsaved = request.read(typed_text.get_unsaved, number=number)
+    base = _base_of(request, record, answer_id)
+    request.open_modal(minutes_modals.edit_form(base, record, unsaved))
 
 
 def _upload(request: Request) -> None:
-    request.open_modal(minutes_modals.file_form(_load_for_edit(request)[0]))
+    number = request.value_as(MinutesButton).number
+    record = request.read(minutes_commands.get_for_edit, number=number)
+    request.open_modal(minutes_modals.file_form(_base_of(request, record)))
 
 
-def _save_text(
+def _keep_text(
     request: Request, record: MinutesSource, text: str, reason: str, *, has_lists: bool
-) -> list[Post] | MinutesVersion:
-    """Save the text and return the confirmations, or the conflicting newer version."""
+) -> MinutesVersion | None:
+    """Keep the text for its preview, and return a conflicting version, if any."""
     base = minutes_modals.read_base(request.view)
-    body = text
     takes_in = base.takes_in
     if has_lists:
-        body = document.with_lists(record, tidy_body(text))
+        text = document.with_lists(record, tidy_body(text))
         takes_in = replace(record.takes_in, note=takes_in.note)
-    edited = request.save(
-        minutes_commands.edit,
-        number=base.number,
-        revision=base.revision,
-        body=body,
-        takes_in=takes_in,
-        reason=reason,
+    correction = Correction(
+        revision=base.revision, body=text, reason=reason, takes_in=takes_in
     )
-    if edited.unsaved is not None:
-        return edited.stored
-    saved = request.read(live.get_record, text=str(base.number))
-    typed = lists.lines_of(normalise_spacing(text))
-    kept = lists.lines_of(edited.stored.body)
-    if not typed or typed == kept:
-        return [minutes_messages.saved(saved)]
-    unused = [line for line in typed if line not in kept]
-    return [minutes_messages.saved(saved), minutes_messages.lists_kept(unused)]
+    return request.run(
+        typed_text.keep,
+        number=base.number,
+        correction=correction,
+        answer_id=base.answer_id,
+    )
 
 
 def _edited_record(request: Request) -> MinutesSource:
@@ -90,10 +96,25 @@ def _edited_record(request: Request) -> MinutesSource:
     return request.read(minutes_commands.get_for_edit, number=number)
 
 
-def _confirm_edit(request: Request, confirmations: list[Post]) -> None:
-    for each in confirmations:
-        request.reply(each)
-    notes.offer_changes(request, minutes_modals.read_base(request.view).number)
+def _preview(request: Request, text: str) -> None:
+    draft = request.read(
+        typed_text.propose,
+        number=minutes_modals.read_base(request.view).number,
+        names=slack_names(request),
+        text_of=document.text_of,
+    )
+    if draft is None or draft.correction is None:
+        return
+    typed = lists.lines_of(normalise_spacing(text))
+    kept = lists.lines_of(draft.correction.body)
+    if typed and typed != kept:
+        unused = [line for line in typed if line not in kept]
+        request.reply(minutes_messages.lists_kept(unused))
+    if draft.changes or draft.has_proposals:
+        notes.show(request, draft)
+        return
+    request.run(drafts.discard, token=typed_text.token_of(draft.meeting or 0))
+    request.reply(minutes_messages.UNCHANGED)
 
 
 def _submit_text(request: Request) -> AfterAck | View:
@@ -103,15 +124,15 @@ def _submit_text(request: Request) -> AfterAck | View:
     text = markdown.from_edited(typed, current)
     has_lists = not (lists.is_rewritten(current) and lists.is_rewritten(text))
     reason = request.text("reason")
-    result = _save_text(request, record, text, reason, has_lists=has_lists)
-    if isinstance(result, list):
-        return partial(_confirm_edit, request, result)
-    new_base = minutes_modals.read_base(request.view)._replace(revision=result.revision)
+    newer = _keep_text(request, record, text, reason, has_lists=has_lists)
+    if newer is None:
+        return partial(_preview, request, text)
+    new_base = minutes_modals.read_base(request.view)._replace(revision=newer.revision)
     return minutes_modals.text_form(
         new_base,
         normalise_spacing(text),
         reason=reason,
-        newer=result,
+        newer=newer,
     )
 
 
@@ -119,18 +140,17 @@ def _submit_file(request: Request) -> AfterAck:
     _edited_record(request)
     if (file := forms.read_file(request.view, minutes_modals.FILE)) is None:
         raise InvalidInputError({minutes_modals.FILE: "Please attach the file."})
-    return partial(_save_upload, request, file.id)
+    return partial(_read_upload, request, file.id)
 
 
-def _save_upload(request: Request, file_id: str) -> None:
-    """Download and save the file, outside Slack's time limit for a modal submission."""
+def _read_upload(request: Request, file_id: str) -> None:
+    """Download the file, outside Slack's time limit for a modal submission."""
     file = slack_files.fetch(request.args.client, file_id)
     reason = request.text("reason") or f"Uploaded from {file.name}"
     text = tidy_body(unwrap_links(run(decode_unambiguous, file.data, _SAVE_AS)))
     record = _edited_record(request)
     has_lists = not lists.is_rewritten(text)
-    result = _save_text(request, record, text, reason, has_lists=has_lists)
-    if isinstance(result, list):
-        _confirm_edit(request, result)
+    if newer := _keep_text(request, record, text, reason, has_lists=has_lists):
+        request.reply(minutes_messages.upload_conflict(newer))
     else:
-        request.reply(minutes_messages.upload_conflict(result))
+        _preview(request, text)

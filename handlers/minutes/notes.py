@@ -35,7 +35,7 @@ from handlers.group.buttons import group_button
 from handlers.group.names import plain_text, slack_names
 from templates.common import forms
 from templates.meetings.cards import MeetingButton
-from templates.minutes import conflicts, document, notes, preview, requests
+from templates.minutes import document, notes, preview, requests
 from templates.minutes.buttons import MinutesButton
 from templates.minutes.notes import NotesState
 from templates.minutes.preview import DraftItemRef
@@ -58,11 +58,7 @@ def bind(on: Router) -> None:
     on.action(preview.SAVE, handler=_save)
     on.action(*preview.LINKS, handler=_choose_link)
     on.action(*preview.READINGS, handler=_choose_reading)
-    on.action(preview.KEEP_EDITS, preview.USE_NOTES, handler=_choose_side)
-    on.action(conflicts.APPLY, conflicts.SKIP, handler=_choose_change)
-    on.action(
-        conflicts.REVIEW, conflicts.BACK, conflicts.FINISH, handler=_review_changes
-    )
+    on.action(*preview.RETIRED, handler=_reopen)
     on.action(preview.DISCARD, preview.KEEP, handler=_discard)
     on.action(notes.FORWARD, handler=_forward)
 
@@ -91,13 +87,13 @@ def receive(
     draft = _read(request, text, file_name, held)
     if draft.is_template:  # its page header only repeats the title
         omissions = tuple(each for each in omissions if "Minutes of M-" not in each)
-    _show(request, replace(draft, omissions=omissions))
+    show(request, replace(draft, omissions=omissions))
 
 
 def offer_changes(request: Request, number: int) -> None:
     """Preview what an edit to a meeting's minutes changes in their records, if any."""
     if draft := _changes(request, number):
-        _show(request, draft)
+        show(request, draft)
 
 
 def ask_about_edit(request: Request, number: int) -> bool:
@@ -105,7 +101,7 @@ def ask_about_edit(request: Request, number: int) -> bool:
     draft = _changes(request, number)
     if draft is None or not draft.has_proposals:
         return False
-    _show(request, draft)
+    show(request, draft)
     return True
 
 
@@ -113,7 +109,7 @@ def edit_lists(request: Request) -> None:
     """Show a meeting's decisions and actions for correction."""
     number = request.value_as(MinutesButton).number
     if not ask_about_edit(request, number):
-        _show(request, request.read(revisions.listed, number=number))
+        show(request, request.read(revisions.listed, number=number))
 
 
 def _changes(request: Request, number: int) -> NotesDraft | None:
@@ -125,7 +121,8 @@ def _changes(request: Request, number: int) -> NotesDraft | None:
     )
 
 
-def _show(request: Request, draft: NotesDraft) -> None:
+def show(request: Request, draft: NotesDraft) -> None:
+    """Store a draft and send its preview."""
     result = request.run(drafts.store, draft=draft)
     if not result.may_save:
         request.reply(notes.offer_forwarding(result))
@@ -304,7 +301,8 @@ def _choose_reading(request: Request) -> None:
     request, ref = _draft_target(request)
     current = _sync_checkboxes(request, ref)
     for reading in current.draft.readings[ref.item : ref.item + 1]:
-        current = _read_again(request, current.draft, reading.meeting, reading.part)
+        held = reading.meeting or (reading.day if reading.part is None else None)
+        current = _read_again(request, current.draft, held, reading.part)
     request.reply(preview.preview(current), instead=True)
 
 
@@ -387,51 +385,27 @@ def _redraw(request: Request, state: NotesState, notes_preview: NotesPreview) ->
     original.reply(preview.preview(notes_preview, at=state.index), instead=True)
 
 
-def _merge_edits(
-    request: Request, ref: DraftItemRef, *, prefers_edits: bool | None = None
-) -> NotesPreview | None:
+def _refresh(request: Request, ref: DraftItemRef) -> NotesPreview | None:
     return request.run(
-        drafts.merge_edits,
+        drafts.refresh,
         token=ref.token,
         ticks=preview.read_checkboxes(request.args.body),
         names=slack_names(request),
         compose=document.compose,
-        prefers_edits=prefers_edits,
     )
 
 
-def _choose_side(request: Request) -> None:
+def _reopen(request: Request) -> None:
     request, ref = _draft_target(request)
-    prefers_edits = request.action_id == preview.KEEP_EDITS
-    if merged := _merge_edits(request, ref, prefers_edits=prefers_edits):
-        request.reply(preview.preview(merged), instead=True)
-
-
-def _choose_change(request: Request) -> None:
-    request, ref = _draft_target(request)
-    updated = request.run(
-        drafts.choose_change,
-        token=ref.token,
-        index=ref.item,
-        is_wanted=request.action_id == conflicts.APPLY,
-        names=slack_names(request),
-        compose=document.compose,
-    )
-    request.reply(preview.preview(updated), instead=True)
-
-
-def _review_changes(request: Request) -> None:
-    request, ref = _draft_target(request)
-    _sync_checkboxes(request, ref)
-    updated = request.run(drafts.review_changes, token=ref.token, start=ref.item)
-    request.reply(preview.preview(updated), instead=True)
+    current = _refresh(request, ref) or _sync_checkboxes(request, ref)
+    request.reply(preview.preview(current), instead=True)
 
 
 def _save(request: Request) -> None:
     request, ref = _draft_target(request)
     ticks = preview.read_checkboxes(request.args.body)
-    merged = _merge_edits(request, ref)
-    if changed := merged or request.run(drafts.recheck, token=ref.token, ticks=ticks):
+    edited = _refresh(request, ref)
+    if changed := edited or request.run(drafts.recheck, token=ref.token, ticks=ticks):
         request.reply(preview.preview(changed), instead=True)
         request.reply(notes.RECHECKED)
         return

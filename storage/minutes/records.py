@@ -200,6 +200,12 @@ def resolve_correction(session: Session, answer_id: int) -> bool:
     )
 
 
+def reopen_corrections(session: Session, answer_ids: Sequence[int]) -> None:
+    """Mark corrections as unresolved again."""
+    if answer_ids:
+        update_rows(session, MinutesAnswerRow, {"is_settled": False}, id=answer_ids)
+
+
 def approve(
     session: Session,
     meeting_id: int,

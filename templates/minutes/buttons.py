@@ -29,3 +29,11 @@ class ResolveButton(ButtonValue, template="{answer_id}[:...]"):
     """The suggested correction that a button marks as resolved."""
 
     answer_id: int
+
+
+class CorrectButton(ButtonValue, template="{sig_id}:{number}:{answer_id}"):
+    """The minutes to correct, and the suggestion that this answers, or 0."""
+
+    sig_id: int
+    number: int
+    answer_id: int

@@ -8,6 +8,7 @@ the next version includes them.
 import html
 import re
 from collections.abc import Iterable, Iterator, Sequence
+from itertools import groupby, zip_longest
 
 from bot.domain.actions import ActionStatus
 from bot.domain.actions.statements import ActionCancelReason
@@ -39,7 +40,7 @@ from templates.common.text import (
 )
 from templates.common.words import long_date
 from templates.minutes.live import ITEM_STATES, quorum_line
-from templates.minutes.markdown import notes_to_markdown
+from templates.minutes.markdown import cells_in, notes_to_markdown
 from templates.whitepaper.documents.pages import render_html
 
 _PRESENT = "## Present"
@@ -304,9 +305,26 @@ def to_mrkdwn(markdown: str) -> str:
 
     Character references are decoded first, so that ``Q&amp;A`` appears as it was typed.
     """
-    return "\n".join(
-        _line(line) for line in markdown.split("\n") if not line.startswith("| --- ")
-    )
+    lines: list[str] = []
+    for is_table, group in groupby(
+        markdown.split("\n"), key=lambda line: line.startswith("|")
+    ):
+        run = list(group)
+        lines += _table(run) if is_table else map(_line, run)
+    return "\n".join(lines)
+
+
+def _table(lines: Sequence[str]) -> Iterator[str]:
+    """Yield each row as a list item, in which a cell follows its column's name."""
+    rows = [cells_in(line) for line in lines if not line.startswith("| --- ")]
+    header = rows.pop(0) if len(lines) > len(rows) > 1 else []
+    for cells in rows:
+        parts = (
+            f"{name}: {cell}" if name and at and name != "Action" else cell
+            for at, (name, cell) in enumerate(zip_longest(header, cells))
+            if cell
+        )
+        yield f"• {_inline(' · '.join(parts))}"
 
 
 def _line(line: str) -> str:

@@ -1,9 +1,9 @@
 """Convert notes to Markdown, preserving headings, lists and tables.
 
-Everything else is escaped, so imported text cannot inject markup into the minutes. A
-minute-taker who edits them writes Markdown.
+Everything else is escaped, so no text can inject markup into the minutes.
 """
 
+import html
 import re
 from collections.abc import Iterator, Sequence
 from itertools import groupby, pairwise
@@ -18,8 +18,11 @@ _BOLD_LINE = re.compile(r"\*{1,2}([^*\s][^*]{0,100})\*{1,2}:?")
 _ITEM = re.compile(r"(\s*)(?:[-*+•◦▪●○·\u2013]|(\d{1,3})[.)])\s+(\S.*)")
 _BOLD = re.compile(r"(?<!\w)\*\*([^*\s](?:[^*]{0,300}[^*\s])?)\*\*")
 _RULE = re.compile(r"[-=_*|: ]{3,}")
-_ESCAPED_DOT = re.compile(r"(?<=\d)&#46;")
-_NUMBER = re.compile(r"^(\s*(?:- )?\d+)\.(?=\s)")
+_MARKER = re.compile(r"^#{1,6} |^ *[-*+] ")
+_REFERENCE = re.compile(r"&#?\w+;")
+_ESCAPED_BAR = "&#124;"
+# A bar inside a cell must not look like the end of that cell.
+_BAR_IN_CELL = "¦"
 _MAX_DEPTH = 6
 
 
@@ -44,17 +47,38 @@ def notes_to_markdown(text: str) -> str:
     return "\n\n".join(blocks)
 
 
+def cells_in(row: str) -> list[str]:
+    """Return the cells of a row of a Markdown table."""
+    inner = row.strip().removeprefix("|").removesuffix("|")
+    return [cell.strip() for cell in inner.split("|")]
+
+
 def editable(markdown: str) -> str:
-    """Return Markdown without the commonest escapes, for a form."""
-    return _ESCAPED_DOT.sub(".", markdown).replace(" &amp; ", " & ")
+    """Return Markdown without its escapes, for a form."""
+    lines = (
+        line.replace(_ESCAPED_BAR, _BAR_IN_CELL) if line.startswith("|") else line
+        for line in markdown.split("\n")
+    )
+    return _REFERENCE.sub(lambda match: html.unescape(match[0]), "\n".join(lines))
+
+
+def _escaped(line: str) -> str:
+    """Escape a typed line, except for its structure and its bold words."""
+    if _RULE.fullmatch(line):
+        return line
+    if line.startswith("|"):
+        cells = " | ".join(map(_inline, cells_in(line)))
+        return f"| {cells} |".replace(_BAR_IN_CELL, _ESCAPED_BAR)
+    marker = "".join(_MARKER.findall(line))
+    return marker + _inline(line.removeprefix(marker))
 
 
 def from_edited(text: str, original: str) -> str:
     """Return the text of a form as Markdown, in which a new line stays on its own."""
-    known = {editable(line).rstrip(): line for line in original.split("\n")}
+    known = {editable(line).rstrip(): line for line in reversed(original.split("\n"))}
     lines = []
     for line, below in pairwise([*map(str.rstrip, text.split("\n")), ""]):
-        markdown = known.get(line) or _NUMBER.sub(r"\1&#46;", line)
+        markdown = known.get(line) or _escaped(line)
         if line in lists.HEADINGS and not lists.is_rewritten(original):
             markdown = f"#{line}"  # as part of the notes
         is_as_before = f"{markdown}\n{known.get(below)}" in original

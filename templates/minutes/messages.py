@@ -1,8 +1,8 @@
 """Minutes in Slack: the personal card, the circulated post and confirmations."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
-from slack_sdk.models.blocks import ButtonElement
+from slack_sdk.models.blocks import ActionsBlock, ButtonElement, StaticSelectElement
 
 from bot.domain.meetings import MeetingStatus, MinutesStatus
 from bot.domain.minutes import (
@@ -12,6 +12,7 @@ from bot.domain.minutes import (
     SavedFeedback,
 )
 from bot.domain.minutes.documents import GroupDesign
+from templates.common.button_values import MalformedValueError
 from templates.common.files import CREATION_FAILED, NO_PERMISSION, DeliveryMessages
 from templates.common.messages import (
     Confirm,
@@ -22,17 +23,20 @@ from templates.common.messages import (
     row,
     truncate_list,
 )
+from templates.common.options import option
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, long_date
 from templates.minutes.buttons import (
+    CorrectButton,
     MinutesButton,
     ResolveButton,
     UndoMinutesButton,
 )
+from templates.minutes.changes import what_changed
 from templates.minutes.document import outcomes, split_mrkdwn
 from templates.minutes.live import minutes_button, name_of
-from templates.minutes.moves import move_buttons
-from templates.minutes.requests import add_button
+from templates.minutes.moves import MOVE, move_buttons
+from templates.minutes.requests import ADD, add_button
 from templates.minutes.withdrawals import UNDO_CIRCULATE, WITHDRAW
 
 EDIT = "minutes_edit"
@@ -47,7 +51,12 @@ VERSIONS = "minutes_versions"
 RESTORE = "minutes_restore"
 FILES = "minutes_files"
 CANVAS = "minutes_canvas"
+ANSWER = "minutes_answer"
+MORE = "minutes_more"
+_IN_MENU = {ADD, EDIT_LISTS, UPLOAD, MOVE, CIRCULATE, WITHDRAW, VERSIONS, CANVAS}
+MAX_SUGGESTIONS = 5
 RESOLVED = paragraph("Marked as resolved.")
+UNCHANGED = paragraph("You haven't changed anything, so the minutes stay as they are.")
 NOTHING_TO_RESTORE = paragraph("The minutes already match that version.")
 NO_CANVAS = paragraph(
     "I can't create canvases in this workspace, so I'll send you files instead."
@@ -105,16 +114,26 @@ def card(
             split_mrkdwn(_strip_title(text), _PIECE_LENGTH), _MAX_PIECES, more
         )
     ]
-    for item in record.corrections[:5] if may_write else ():
-        excerpt = truncate(mrkdwn(item.text), _MAX_EXCERPT)
-        content.append(f":pencil: *Suggested correction:* {excerpt} ({_author(item)})")
-        value = ResolveButton(answer_id=item.id)
-        content += row(button("Mark as resolved", RESOLVE, value))
-    buttons = [*_buttons(record, may_write=may_write, may_approve=may_approve)]
-    if may_write and record.meeting.minutes_status is not MinutesStatus.APPROVED:
-        buttons.insert(0, add_button(sig_id, record.meeting))
-        buttons += move_buttons(sig_id, record)
-    return Post.of(head, content, row(*buttons[:5]), buttons[5:])
+    for item in record.corrections[:MAX_SUGGESTIONS] if may_write else ():
+        content.append(suggestion_line(item))
+        content += row(*_suggestion_buttons(item))
+    buttons = _buttons(record, may_write=may_write, may_approve=may_approve)
+    menu = _menu(_other_buttons(record, sig_id, may_write=may_write))
+    return Post.of(head, content, ActionsBlock(elements=[*buttons, menu]))
+
+
+def suggestion_line(feedback: MinutesFeedback, limit: int = _MAX_EXCERPT) -> str:
+    """Quote a suggested correction with its author."""
+    excerpt = truncate(mrkdwn(feedback.text), limit)
+    return f":pencil: *Suggested correction:* {excerpt} ({_author(feedback)})"
+
+
+def _suggestion_buttons(feedback: MinutesFeedback) -> Iterator[ButtonElement]:
+    value = CorrectButton(
+        sig_id=feedback.sig_id, number=feedback.meeting, answer_id=feedback.id
+    )
+    yield button("Correct", ANSWER, value)
+    yield button("Mark as resolved", RESOLVE, ResolveButton(answer_id=feedback.id))
 
 
 def _strip_title(text: str) -> str:
@@ -145,23 +164,61 @@ def _buttons(
 ) -> Iterator[ButtonElement]:
     value = _value(record)
     status = record.meeting.minutes_status
+    is_posted = status is MinutesStatus.CIRCULATED
     if may_write and status is not MinutesStatus.APPROVED:
-        yield button("Edit", EDIT, value)
+        yield button("Correct", EDIT, value)
+        if record.meeting.status is MeetingStatus.HELD and not is_posted:
+            yield circulate_button(record)
+    if may_approve and is_posted:
+        yield button("Approve", APPROVE, value, confirm=_APPROVE, style="primary")
+    if not may_write and is_posted:
+        yield from _feedback_buttons(record)
+    yield button("Download", FILES, value)
+
+
+def circulate_button(record: MinutesSource) -> ButtonElement:
+    """Return the button that posts the latest version."""
+    return button("Circulate", CIRCULATE, _value(record), confirm=_CIRCULATE)
+
+
+def _other_buttons(
+    record: MinutesSource, sig_id: int, *, may_write: bool
+) -> Iterator[ButtonElement]:
+    value = _value(record)
+    status = record.meeting.minutes_status
+    if may_write and status is not MinutesStatus.APPROVED:
+        yield add_button(sig_id, record.meeting)
         if record.newest:
             yield button("Edit lists", EDIT_LISTS, value)
         yield button("Upload text", UPLOAD, value)
-        if record.meeting.status is MeetingStatus.HELD:
-            yield button("Circulate", CIRCULATE, value, confirm=_CIRCULATE)
-    if may_approve and status is MinutesStatus.CIRCULATED:
-        yield button("Approve", APPROVE, value, confirm=_APPROVE, style="primary")
+        yield from move_buttons(sig_id, record)
     if may_write and record.newest and status is MinutesStatus.CIRCULATED:
+        yield button("Circulate again", CIRCULATE, value)
         yield button("Withdraw", WITHDRAW, value)
-    if not may_write and status is MinutesStatus.CIRCULATED:
-        yield from _feedback_buttons(record)
-    yield button("Download", FILES, value)
-    yield button("Create canvas", CANVAS, value)
     if len(record.versions) > 1 or record.is_withdrawn:
         yield button("Versions", VERSIONS, value)
+    yield button("Create canvas", CANVAS, value)
+
+
+def _menu(buttons: Iterable[ButtonElement]) -> StaticSelectElement:
+    """Return a menu whose options stand for buttons."""
+    options = [
+        option(f"{each['action_id']} {each['value']}", each["text"]["text"])
+        for each in map(ButtonElement.to_dict, buttons)
+    ]
+    return StaticSelectElement(action_id=MORE, placeholder="More", options=options)
+
+
+def chosen_button(value: str) -> dict[str, str]:
+    """Return the button that an option of the menu stands for.
+
+    Raises:
+        MalformedValueError: The menu has no such option.
+    """
+    action_id, _, own = value.partition(" ")
+    if action_id not in _IN_MENU:
+        raise MalformedValueError("not in the menu")
+    return {"action_id": action_id, "value": own}
 
 
 def _feedback_buttons(record: MinutesSource) -> Iterator[ButtonElement]:
@@ -191,7 +248,9 @@ def channel_post(loaded: tuple[MinutesSource, int]) -> Post:
     if record.approval is not None:
         return paragraph(f"{title}\n{_state(record)}", read)
     lead = f"{title}\nPlease check them. {_state(record)}"
-    return Post.of(lead, _summary(record), _feedback_buttons(record), read)
+    return Post.of(
+        lead, what_changed(record), _summary(record), _feedback_buttons(record), read
+    )
 
 
 def email(loaded: tuple[MinutesSource, GroupDesign]) -> Post:
@@ -203,7 +262,7 @@ def email(loaded: tuple[MinutesSource, GroupDesign]) -> Post:
         f"Minutes of {name_of(record.meeting)}{version}.\nThe minutes are attached. If "
         "anything is wrong, please tell the chair."
     )
-    return Post.of(lead, _summary(record))
+    return Post.of(lead, what_changed(record), _summary(record))
 
 
 def _summary(record: MinutesSource) -> list[str]:
@@ -225,8 +284,21 @@ def correction(feedback: MinutesFeedback) -> Post:
     suggestion = mrkdwn(feedback.text)
     read = minutes_button(feedback.meeting, feedback.sig_id)
     return Post.of(
-        text, suggestion, read, text=f"{text} {truncate(suggestion, _MAX_EXCERPT)}"
+        text,
+        suggestion,
+        next(_suggestion_buttons(feedback)),
+        read,
+        text=f"{text} {truncate(suggestion, _MAX_EXCERPT)}",
     )
+
+
+def suggestion_answered(feedback: MinutesFeedback) -> Post:
+    """Tell a member that the minutes have been corrected."""
+    text = (
+        f"The minutes of M-{feedback.meeting} have been corrected following your "
+        f"suggestion: “{truncate(mrkdwn(feedback.text), _MAX_EXCERPT)}”"
+    )
+    return paragraph(text, minutes_button(feedback.meeting, feedback.sig_id))
 
 
 def versions(record: MinutesSource) -> Post:
@@ -248,13 +320,6 @@ def versions(record: MinutesSource) -> Post:
     return Post.of(f"*Versions of the minutes of {meeting.ref}*", content)
 
 
-def saved(record: MinutesSource) -> Post:
-    """Confirm a saved version and suggest the next step."""
-    ref = record.meeting.ref
-    text = f"Saved as version {record.revision} of the minutes of {ref}."
-    return _with_next_step(record, text)
-
-
 def restored(record: MinutesSource) -> Post:
     """Confirm that an earlier version has been restored."""
     ref = record.meeting.ref
@@ -274,16 +339,15 @@ def _with_next_step(record: MinutesSource, text: str) -> Post:
     read = minutes_button(record.meeting.number)
     if record.meeting.minutes_status is MinutesStatus.CIRCULATED:
         text += " Select *Circulate* to send it to everyone."
-        circulate = button("Circulate", CIRCULATE, _value(record), confirm=_CIRCULATE)
-        return paragraph(text, circulate, read)
+        return paragraph(text, circulate_button(record), read)
     return paragraph(text, read)
 
 
 def lists_kept(unused: Sequence[str]) -> Post:
-    """Explain that changes typed into the lists are not part of the saved version."""
+    """Explain that changes typed into the lists are not part of the correction."""
     text = (
         ":warning: The lists of decisions and actions stay as recorded. To change "
-        "them, correct the notes instead, or select *Edit lists* on the minutes."
+        "them, correct the notes instead, or select *Edit lists* under *More*."
     )
     quotes = split_mrkdwn("\n".join(unused), _PIECE_LENGTH) if unused else []
     lead = "I haven't used these lines:" if unused else ""

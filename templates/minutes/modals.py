@@ -11,10 +11,13 @@ from bot.domain.minutes import (
     MAX_CORRECTION,
     MAX_REASON,
     MinutesCoverage,
+    MinutesSource,
     MinutesVersion,
     lists,
 )
 from bot.domain.minutes import text as minutes_text
+from bot.domain.minutes.drafts import Correction
+from bot.domain.minutes.edits import own_changes
 from bot.domain.minutes.text import MAX_PART
 from templates.common import forms
 from templates.common.forms import RecordModalState
@@ -22,7 +25,10 @@ from templates.common.messages import (
     Content,
 )
 from templates.common.text import mrkdwn, plain, truncate
+from templates.minutes.changes import differences
+from templates.minutes.document import text_of
 from templates.minutes.markdown import editable
+from templates.minutes.messages import MAX_SUGGESTIONS, TOO_LONG, suggestion_line
 
 TEXT_FORM = "minutes_text"
 FILE_FORM = "minutes_file"
@@ -34,45 +40,74 @@ _REPLACES_TEXT = (
 )
 _CONFLICT = (
     ":warning: Someone else saved version {} while you were editing. Their text is "
-    "shown here and yours is in the fields below. If you save again, theirs is kept "
+    "shown here and yours is in the fields below. If you save yours, theirs is kept "
     "as an earlier version."
 )
-_LISTS = (
-    "I write the lists of decisions and actions. To change them, add, correct or "
-    "delete lines such as “Decision: …” and “Action: …” in the notes, and I'll show "
-    "you a preview. You can also select Edit lists on the minutes."
+_HOW = (
+    "Correct the text below, or send me your corrected file instead. The decisions and "
+    "actions will follow, and you'll see a preview before anything is saved."
 )
+_UNSAVED = "*This includes changes that you haven't saved yet.*"
+_OVERTAKEN = "Your unsaved changes to an earlier version, which aren't included below"
 _MAX_CONFLICT_TEXT = 2500
 _MAX_LABEL = 60
 _PART = "part_"
 
 
 class EditBase(NamedTuple):
-    """The revision of the minutes that an edit is based on."""
+    """The revision of the minutes that an edit is based on, and its suggestion."""
 
     number: int
     revision: int
     takes_in: MinutesCoverage
+    sig_id: int = 0
+    answer_id: int = 0
+
+
+def edit_form(
+    base: EditBase, record: MinutesSource, unsaved: Correction | None
+) -> View:
+    """Return the minutes for correction, with the suggestions and any unsaved text."""
+    ordered = sorted(record.corrections, key=lambda each: each.id != base.answer_id)
+    lead = [
+        suggestion_line(each, _MAX_CONFLICT_TEXT) for each in ordered[:MAX_SUGGESTIONS]
+    ]
+    text = text_of(record)
+    reason = ""
+    if unsaved and unsaved.revision == record.revision:
+        base = base._replace(takes_in=unsaved.takes_in or base.takes_in)
+        text = unsaved.body
+        reason = unsaved.reason
+        lead.append(_UNSAVED)
+    elif unsaved:
+        bodies = {each.revision: each.body for each in record.versions}
+        changes = own_changes(bodies.get(unsaved.revision, text), unsaved.body)
+        lead.append(differences(changes, _OVERTAKEN))
+    if not minutes_text.fits_form(lists.own_text(text)):
+        return file_form(base, TOO_LONG)
+    return text_form(base, text, reason=reason, lead=lead)
 
 
 def text_form(
-    base: EditBase, text: str, *, reason: str = "", newer: MinutesVersion | None = None
+    base: EditBase,
+    text: str,
+    *,
+    reason: str = "",
+    newer: MinutesVersion | None = None,
+    lead: Content = None,
 ) -> View:
     """Return the edit modal, one field per section. ``newer`` is a conflicting save."""
-    blocks: list[Content] = []
+    blocks: list[Content] = [lead, forms.note(_HOW)]
     if newer is not None:
         blocks.append(_CONFLICT.format(newer.revision))
         blocks.append(
             mrkdwn(truncate(editable(lists.own_text(newer.body)), _MAX_CONFLICT_TEXT))
         )
-    has_lists = not lists.is_rewritten(text)
     for number, part in enumerate(
         (*minutes_text.split(editable(lists.own_text(text))), "")
     ):
         label = plain(part.lstrip("# \n").split("\n", 1)[0] or "Text", _MAX_LABEL)
         hint = None if part else "Add a section, for example: ## Any other business"
-        if has_lists and (number == 0 or part.startswith(lists.NOTES)):
-            hint = _LISTS
         name = f"{_PART}{number}"
         label = label if part else "New section"
         blocks.append(
@@ -100,11 +135,18 @@ def file_form(base: EditBase, lead: str = _REPLACES_TEXT) -> View:
 
 def _form(name: str, base: EditBase, blocks: Content, reason: str = "") -> View:
     meta = {"i": base.number, "v": base.revision, "t": asdict(base.takes_in)}
+    if base.sig_id:
+        meta |= {"g": base.sig_id, "a": base.answer_id}
     reason_input = forms.text(
         "reason", "What did you change?", reason, limit=MAX_REASON
     )
     return forms.modal(
-        name, meta, blocks, reason_input, title=f"Minutes of M-{base.number}"
+        name,
+        meta,
+        blocks,
+        reason_input,
+        title=f"Minutes of M-{base.number}",
+        submit="Preview",
     )
 
 
@@ -112,7 +154,8 @@ def read_base(view: Mapping[str, Any]) -> EditBase:
     """Return the revision that the modal was opened with."""
     meta = forms.unpack_metadata(view)
     included = MinutesCoverage(**(meta.get("t") or {}))
-    return EditBase(int(meta.get("i") or 0), int(meta.get("v") or 0), included)
+    number, revision, sig_id, answer_id = (int(meta.get(key) or 0) for key in "ivga")
+    return EditBase(number, revision, included, sig_id, answer_id)
 
 
 def read_text(values: Mapping[str, Any]) -> str:

@@ -37,7 +37,8 @@ from templates.common.options import option
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, long_date, series
 from templates.meetings.formatting import bold_title
-from templates.minutes import conflicts, preview_items
+from templates.minutes import preview_items
+from templates.minutes.changes import differences, not_carried_over
 from templates.minutes.live import minutes_button
 
 SAVE = "notes_save"
@@ -51,6 +52,16 @@ DISCARD = "notes_discard"
 KEEP = "notes_keep_records"
 KEEP_EDITS = "notes_keep_edits"
 USE_NOTES = "notes_use_notes"
+# Buttons of earlier releases, which now only show the preview again.
+RETIRED = (
+    KEEP_EDITS,
+    USE_NOTES,
+    "notes_apply_change",
+    "notes_skip_change",
+    "notes_review_changes",
+    "notes_finish_review",
+    "notes_earlier_changes",
+)
 LINKS = ("notes_link_none", "notes_link_1", "notes_link_2")
 READINGS = tuple(f"notes_reading_{number}" for number in range(5))
 # With these limits the fullest page stays below Slack's 13,000 characters.
@@ -73,7 +84,6 @@ _SOURCES = {
         "actions, send me the recap from Teams, Zoom or Meet, or your own notes."
     ),
 }
-_EDITS_KEPT = " Edits made to the text since will stay, unless they conflict."
 _DISCARD = Confirm(
     "Discard these notes?",
     "Nothing from them will be saved. This can't be undone.",
@@ -125,20 +135,12 @@ def preview(view: NotesPreview, *, at: int = 0) -> Post:
             section("If this file is for another meeting, select *Change*.", change),
             minutes_button(draft.meeting, view.sig_id),
         )
-    merged = None if view.is_locked else draft.merged
-    if merged and not merged.is_settled:
-        meeting = section(next(_meeting(view)), change)
-        question = conflicts.question(merged)
-        return Post.of(head, meeting, question, _sides(view), discard)
-    if merged and merged.changes[merged.reviewed :]:
-        changes = conflicts.review(merged, partial(_item_ref, view))
-        return Post.of(head, next(_meeting(view)), _chosen_side(view), changes, discard)
     if draft.is_by_hand:
         head = (
             f"*Decisions and actions of M-{draft.meeting}.* Select *Edit an item* to "
             "correct or cancel one, then *Save changes*."
         )
-    elif draft.edit_of:
+    elif draft.is_edit:
         head = (
             f"*Check the changes.* The latest text of M-{draft.meeting} affects "
             "these records. Untick any decision or action that should stay as it is. "
@@ -146,11 +148,18 @@ def preview(view: NotesPreview, *, at: int = 0) -> Post:
         )
     return Post.of(
         head,
-        None if draft.edit_of else section("\n".join(_meeting(view)), change),
+        None if draft.is_edit else section("\n".join(_meeting(view)), change),
         "\n".join(_attendance(view)) if draft.has_edited_attendance else None,
         (_question(view), _readings(view)) if draft.readings else None,
         "\n".join(f":warning: {warning}" for warning in _warnings(view)),
-        None if start else (_chosen_side(view), _unread(draft), _approvals(view)),
+        None
+        if start
+        else (
+            differences(draft.changes),
+            not_carried_over(draft.correction),
+            _unread(draft),
+            _approvals(view),
+        ),
         _items(view, start),
         note(" ".join(_remarks(view, start))),
         _corrections(view, start),
@@ -294,7 +303,7 @@ def _warnings(view: NotesPreview) -> Iterator[str]:
         if draft.text and meeting.minutes_status is not MinutesStatus.NONE:
             yield (
                 f"{meeting.ref} already has minutes. These will replace them; the "
-                "earlier version is kept." + (_EDITS_KEPT if view.has_edits else "")
+                "earlier version is kept."
             )
     if view.has_withdrawn_edits:
         yield (
@@ -302,7 +311,7 @@ def _warnings(view: NotesPreview) -> Iterator[str]:
             "keep those, open the minutes and restore them under *Versions* first."
         )
     dropped = [i for i in draft.items if i.kind is NotesItemKind.WITHDRAW]
-    if dropped and not draft.edit_of:  # they may be on a later page
+    if dropped and not draft.is_edit:  # they may be on a later page
         yield (
             f"I couldn't confirm {count(len(dropped), 'saved decision')} from these "
             "notes. I'll withdraw any that are ticked at the end of the list."
@@ -327,7 +336,7 @@ def _status_warnings(draft: NotesDraft) -> Iterator[str]:
             "answer will be left out of the action list."
         )
     omitted = sorted(n for item in draft.items if item.is_omitted for n in item.numbers)
-    if omitted and not draft.edit_of:
+    if omitted and not draft.is_edit:
         yield (
             "These notes no longer include the earlier changes to "
             f"{preview_items.action_refs(omitted)}. The end of the list shows what "
@@ -370,7 +379,7 @@ def _remarks(view: NotesPreview, start: int) -> Iterator[str]:
             "One table only repeats earlier minutes, so I've skipped its rows. It will "
             "still be printed."
         )
-    if not (draft.items or draft.edit_of):
+    if not (draft.items or draft.is_edit):
         yield "I found no decisions or actions. You can add them below."
     elif not (draft.is_by_hand or all(item.selected for item in draft.items)):
         yield (
@@ -380,7 +389,7 @@ def _remarks(view: NotesPreview, start: int) -> Iterator[str]:
     decisions = (i for i in draft.items if i.kind is NotesItemKind.DECISION)
     if any(item.selected and is_motion(item.text) for item in decisions):
         yield "Decisions may be printed in the white paper, so edit out any names."
-    if view.replies and not draft.edit_of:
+    if view.replies and not draft.is_edit:
         yield f"Includes {count(view.replies, 'note')} from Slack."
     yield _closing_remark(draft)
 
@@ -392,7 +401,7 @@ def _closing_remark(draft: NotesDraft) -> str:
             "as corrected; to change those too, use *Edit* instead. To reword a vote "
             "or a chair's decision, open it with `/decision list`."
         )
-    if draft.edit_of:
+    if draft.is_edit:
         return (
             "The text has been saved. Select *Save changes* before you circulate or "
             "approve it; minutes that have been posted are then posted again."
@@ -401,27 +410,6 @@ def _closing_remark(draft: NotesDraft) -> str:
         "The minutes will include the full text, without any email headers. They also "
         "list the agenda and the actions finished since the last meeting."
     )
-
-
-def _sides(view: NotesPreview) -> tuple[ButtonElement, ButtonElement]:
-    return (
-        button("Keep the edits", KEEP_EDITS, _item_ref(view, 0)),
-        button("Use my notes", USE_NOTES, _item_ref(view, 0)),
-    )
-
-
-def _chosen_side(view: NotesPreview) -> Content:
-    merged = view.draft.merged
-    if merged is None or (merged.prefers_edits is None and not merged.changes):
-        return None
-    text = conflicts.answer(merged)
-    if merged.changes and merged.reviewed >= len(merged.changes):
-        back = button("Review changes", conflicts.REVIEW, _item_ref(view, 0))
-        return section(text, back)
-    if merged.prefers_edits is None:
-        return section(text)
-    keep_edits, use_notes = _sides(view)
-    return section(text, use_notes if merged.prefers_edits else keep_edits)
 
 
 def _unread(draft: NotesDraft) -> str:
@@ -453,7 +441,7 @@ def _items(view: NotesPreview, start: int) -> Iterator[Content]:
     previous = ""
     for index, item in _page(view, start):
         title = preview_items.heading(item)
-        if view.draft.edit_of and not item.is_editable:
+        if view.draft.is_edit and not item.is_editable:
             title = "Saved by mistake?" if view.draft.is_by_hand else "Changes to undo"
         heading = "" if title == previous else f"*{title}*\n"
         previous = title
@@ -529,7 +517,7 @@ def _buttons(view: NotesPreview, start: int) -> Iterator[ButtonElement]:
         label = (
             "Save attendance" if draft.is_attendance_only else "Save and post minutes"
         )
-        if draft.edit_of:
+        if draft.is_edit:
             label = "Save changes"
         yield button(label, SAVE, _item_ref(view, start), style="primary")
     size = _page_size(view)

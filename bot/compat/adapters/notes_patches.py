@@ -5,10 +5,11 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import asdict, replace
 from typing import NamedTuple
 
+from bot.compat.adapters.minutes_edits import with_edits
+from bot.compat.adapters.minutes_merging import lines_only_in
 from bot.domain.actions import ActionItem, ActionStatus
 from bot.domain.meetings import Decision, Meeting
 from bot.domain.minutes.drafts import NotesItem
-from bot.domain.minutes.edits import with_edits
 from bot.domain.minutes.imports import (
     ActionState,
     ChangedAction,
@@ -16,7 +17,6 @@ from bot.domain.minutes.imports import (
     NotesImport,
     NotesItemKind,
 )
-from bot.domain.minutes.merging import lines_only_in
 from bot.domain.minutes.models import MinutesVersion
 
 

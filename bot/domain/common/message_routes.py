@@ -92,6 +92,7 @@ SLACK_ONLY = frozenset(
         MessageKind.ACTIONS_CARRIED,
         MessageKind.ACTIONS_TO_ASSIGN,
         MessageKind.MINUTES_CORRECTION,
+        MessageKind.MINUTES_CORRECTED,
         MessageKind.MINUTES_MISSING,
         MessageKind.MINUTES_TEMPLATE,
         MessageKind.MINUTES_TEMPLATE_FILE,

@@ -124,6 +124,7 @@ class MessageKind(StrEnum):
     MINUTES_CIRCULATED = "minutes_circulated"
     MINUTES_REFRESH = "minutes_refresh"
     MINUTES_CORRECTION = "minutes_correction"
+    MINUTES_CORRECTED = "minutes_corrected"
     MINUTES_FILE = "minutes_file"
     MINUTES_FILE_REMOVAL = "minutes_file_removal"
     MINUTES_EMAIL = "minutes_email"

@@ -9,22 +9,22 @@ from bot.domain.meetings import Attendance, Decision, Meeting, MinutesStatus
 from bot.domain.minutes.approvals import Approval, states_adoption
 from bot.domain.minutes.imports import ImportedItem, ItemValues
 from bot.domain.minutes.imports import NotesItemKind as NotesItemKind  # noqa: PLC0414
-from bot.domain.minutes.merging import LineChange
-from bot.domain.minutes.models import MinutesSource
+from bot.domain.minutes.models import MinutesCoverage, MinutesFeedback, MinutesSource
 from bot.domain.minutes.notes import ParsedNotes, TextKind, match_existing
+from bot.domain.minutes.text_changes import TextChange
 
 # About 150 pages; escaped for Markdown, it still fits into a version of the minutes.
 MAX_NOTES = 450_000
 MAX_DECISION = 2000
 ITEM_FIELDS = ("text", "owners", "due")
-# The checkboxes of approvals are numbered from here, beyond those of any item.
+# The other parts of a preview are numbered from here, beyond any item.
 FIRST_APPROVAL = 10_000
+FIRST_SUGGESTION = 20_000
 NEW_RECORD = "new"
 OWNER_NOTE = "Owner in the notes: "
 OWN_DOWNLOAD = (
     "This is my own download of the minutes of M-{number}, so I can't take corrections "
-    "from it. Open the minutes and select Edit, or correct the Markdown download and "
-    "select Upload text."
+    "from it. Open the minutes and select Correct, or send me your own file again."
 )
 # Notes are often dated the day they were written up.
 DATE_TOLERANCE = timedelta(days=3)
@@ -271,43 +271,18 @@ class Reading:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class MergedEdits:
-    """Notes merged with the edits in a revision of the minutes.
+class Correction:
+    """The whole text that is proposed in place of a revision of the minutes.
 
-    ``edited`` and ``sent`` are the lines that depend on the answer. The notes' lines
-    apply unless the user ``prefers_edits``, which is None until they have answered.
-    The user checks the ``changes`` of the side not chosen, or else of the notes, beside
-    the other's ``kept`` lines. They have ``reviewed`` so many, and ``switched`` some.
+    ``lost`` are the earlier edits that resent notes have no place for. A typed text
+    has its author's ``reason``, and the records that it ``takes_in``.
     """
 
     revision: int
     body: str
-    edited: tuple[str, ...]
-    sent: tuple[str, ...]
-    prefers_edits: bool | None
-    changes: tuple[LineChange, ...] = ()
-    switched: tuple[LineChange, ...] = ()
-    reviewed: int = 0
-    kept: tuple[str, ...] = ()
-    removed_by_both: tuple[str, ...] = ()
-
-    def is_applied(self, change: LineChange) -> bool:
-        """Whether the body has one of the changes."""
-        return change.is_default != (change in self.switched)
-
-    @property
-    def is_settled(self) -> bool:
-        """Whether no conflict awaits an answer."""
-        return self.prefers_edits is not None or not (self.edited or self.sent)
-
-    @property
-    def replaced_edits(self) -> int:
-        """The number of edited or deleted lines that the notes overrule."""
-        if self.prefers_edits or not (self.edited or self.sent):
-            return 0
-        if self.switched:
-            return sum(not self.is_applied(each) for each in self.changes)
-        return max(len(self.edited), len(self.sent))
+    lost: tuple[TextChange, ...] = ()
+    reason: str = ""
+    takes_in: MinutesCoverage | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -329,8 +304,9 @@ class NotesDraft:
     ``edit_of`` is the revision of the minutes that the items come from: from an edit to
     its text, or from its lists if ``is_by_hand``. ``unstated`` are other meetings'
     decisions that the edit has removed. ``is_download`` means that the text is the
-    meeting's own minutes, which can't be saved as notes. If the minutes have been
-    edited, the items come from the ``merged`` text.
+    meeting's own minutes, which can't be saved as notes. If there is a
+    ``correction``, the items come from its text. ``changes`` are the differences from
+    the minutes in force, and ``resolves`` says which suggestions they answer, by id.
     """
 
     token: str
@@ -364,7 +340,14 @@ class NotesDraft:
     approvals: tuple[Approval, ...] = ()
     unread: tuple[str, ...] = ()
     has_old_table: bool = False
-    merged: MergedEdits | None = None
+    correction: Correction | None = None
+    changes: tuple[TextChange, ...] = ()
+    resolves: Mapping[int, bool] = field(default_factory=dict)
+
+    @property
+    def is_edit(self) -> bool:
+        """Whether it comes from the minutes themselves, rather than from notes."""
+        return self.edit_of is not None
 
     @property
     def is_attendance_only(self) -> bool:
@@ -379,7 +362,7 @@ class NotesDraft:
     @property
     def has_edited_attendance(self) -> bool:
         """Whether an edit to the text changes the recorded attendance."""
-        return self.edit_of is not None and self.attendance != Attendance()
+        return self.is_edit and self.attendance != Attendance()
 
     @property
     def has_proposals(self) -> bool:
@@ -406,7 +389,13 @@ class NotesDraft:
             replace(each, selected=ticks.get(index, each.selected))
             for index, each in enumerate(self.approvals, start=FIRST_APPROVAL)
         )
-        return replace(self, items=tuple(items), approvals=tuple(approvals))
+        resolves = {
+            answer_id: ticks.get(FIRST_SUGGESTION + answer_id, is_ticked)
+            for answer_id, is_ticked in self.resolves.items()
+        }
+        return replace(
+            self, items=tuple(items), approvals=tuple(approvals), resolves=resolves
+        )
 
     def with_item(self, index: int, item: NotesItem) -> "NotesDraft":
         """Return a copy with one item replaced; an index past the end appends it."""
@@ -439,6 +428,7 @@ class NotesPreview:
     has_edits: bool = False
     may_approve: bool = True
     has_withdrawn_edits: bool = False
+    suggestions: tuple[MinutesFeedback, ...] = ()
 
     @property
     def is_locked(self) -> bool:
@@ -452,8 +442,8 @@ class ImportedNotes:
     """What saving a draft changed.
 
     ``is_posted`` means that the minutes were circulated, and ``is_held_back`` that they
-    differ from their records. ``replaced_edits`` counts the edited passages that the
-    notes changed too.
+    differ from their records. ``replaced_edits`` counts the edits that resent notes
+    have not taken over.
     """
 
     sig_id: int

@@ -4,11 +4,9 @@ import html
 import re
 from collections.abc import Sequence
 
-from bot.domain.common.comparing.merging import merge_texts
 from bot.domain.minutes import lists
 from bot.domain.minutes.ancestry import Restored, ancestry_of
-from bot.domain.minutes.imports import ImportedItem, NotesImport
-from bot.domain.minutes.merging import Items, Merge, merge_edits
+from bot.domain.minutes.imports import ImportedItem
 from bot.domain.minutes.models import (
     LATER_ADDITIONS,
     MinutesSource,
@@ -17,8 +15,9 @@ from bot.domain.minutes.models import (
 )
 from bot.domain.minutes.notes.template.places import is_printed
 from bot.domain.minutes.text import join, normalise_spacing
+from bot.domain.minutes.text_changes import TextChange, carry_over, changes_between
 
-# The reasons of versions that the records follow. They are stored, so never change.
+# The reasons that Convenor gives to versions. They are stored, so never change.
 REWORDED = "The wording of a decision was corrected"
 AFTER_EDIT = "Decisions and actions updated"
 BY_HAND = "The lists were corrected"
@@ -50,7 +49,9 @@ def edited_text(versions: Sequence[MinutesVersion]) -> tuple[str, str] | None:
     base = originals[-1]
     composed = base.notes_import.composed if base.notes_import else ""
     is_edited = any(
-        not version.notes_import or version.reason == BY_HAND
+        not version.notes_import
+        or version.notes_import.is_edit
+        or version.reason == BY_HAND
         for version in valid[valid.index(base) + 1 :]
     )
     original = composed or base.body
@@ -70,26 +71,31 @@ def _ancestry(versions: Sequence[MinutesVersion]) -> list[MinutesVersion]:
     return ancestry_of(latest_version(versions), versions)
 
 
-def with_edits(
-    composed: str, versions: Sequence[MinutesVersion], *, prefers_edits: bool = False
-) -> str:
-    """Carry edits over to newly composed minutes, which by default win any conflict."""
-    texts = edited_text(versions)
-    if texts is None:
-        return composed
-    merged = merge_of(composed, texts, Items(), prefers_edits=prefers_edits).result()
-    return with_records_of(merged, composed, edited=texts[1])
+def with_earlier_edits(
+    composed: str, original: str, edited: str
+) -> tuple[str, tuple[TextChange, ...]]:
+    """Return composed minutes with the edits that fit them, and the other edits."""
+    before, after, text = (
+        _split_slack_notes(each)[0] for each in (original, edited, composed)
+    )
+    if attendance_of(after) != attendance_of(before):  # the record has followed
+        before = with_attendance_of(before, text)
+    body, lost = carry_over(before, after, text)
+    return with_records_of(body, composed, edited=edited), lost
 
 
-def merge_of(
-    composed: str, texts: tuple[str, str], items: Items, *, prefers_edits: bool
-) -> Merge:
-    """Merge composed minutes with the original and edited ones, without the records."""
-    original, edited, text = (_split_slack_notes(e)[0] for e in (*texts, composed))
-    if attendance_of(edited) != attendance_of(original):  # the record has followed
-        original = with_attendance_of(original, text)
-    losing, winning = (text, edited) if prefers_edits else (edited, text)
-    return merge_edits(original, losing, winning, items)
+def own_changes(before: str, after: str) -> tuple[TextChange, ...]:
+    """Return how two texts of minutes differ, apart from their lists."""
+    return changes_between(lists.own_text(before), lists.own_text(after))
+
+
+def with_remarks_of(composed: str, original: str, edited: str) -> str:
+    """Add what was typed above the notes to minutes composed for another meeting."""
+    generated = {*original.split("\n"), *composed.split("\n")}
+    head = _NOTES_HEADING.split(lists.own_text(edited), maxsplit=1)[0]
+    remarks = [line for line in head.split("\n")[1:] if line not in generated]
+    attendance = attendance_of(composed)
+    return composed.replace(attendance, f"\n{join([attendance, *remarks])}\n", 1)
 
 
 def with_records_of(body: str, composed: str, edited: str) -> str:
@@ -130,24 +136,18 @@ def from_notes(versions: Sequence[MinutesVersion]) -> list[MinutesVersion]:
 def last_applied(versions: Sequence[MinutesVersion]) -> list[str]:
     """Return the texts that the records were last saved from; at first, empty notes.
 
-    There are several if corrected notes came while an edit was unanswered. They include
-    later rewordings of decisions, as the records have those already.
+    Only scripts and earlier releases store a text without its records. There are
+    several if notes were saved on top of such a text.
     """
     applied = [lists.NOTES]
-    ancestors = _ancestry(versions)
-    for parent, version in zip([None, *ancestors], ancestors, strict=False):
-        notes = version.notes_import or NotesImport()
-        is_saved = notes.has_statements or notes.has_approvals
-        if Restored.match(version.reason):  # the records are its original's
+    for version in _ancestry(versions):
+        notes = version.notes_import
+        if notes and notes.is_restored:  # the records are its original's
             continue
-        if version.reason == REWORDED and parent:
-            applied = [merge_texts(parent.body, version.body, t).ours for t in applied]
-        elif notes.has_unanswered_edits:
+        if notes and notes.has_unanswered_edits:
             applied.append(notes.composed or version.body)
-        elif is_saved or is_from_notes(version) or version.reason == AFTER_EDIT:
+        elif notes or is_from_notes(version):
             applied = [version.body]
-        elif notes.has_changes:  # only to the attendance
-            applied = [with_attendance_of(each, version.body) for each in applied]
     return applied
 
 

@@ -107,6 +107,8 @@ class NotesImport:
     the records may not follow all the kept edits. ``edited_items`` are the decisions
     as an edit to the text has them, and ``items`` as the notes that were sent.
     ``replaced`` are the records on which it replaced what earlier versions said.
+    ``is_edit`` means that a person changed the text, and the records with it.
+    ``resolved`` are the ids of the suggestions that it answered.
     """
 
     items: tuple[ImportedItem, ...] = ()
@@ -129,6 +131,9 @@ class NotesImport:
     has_unanswered_edits: bool = False
     edited_items: tuple[ImportedItem, ...] = ()
     replaced: tuple[Subject, ...] = ()
+    is_edit: bool = False
+    is_restored: bool = False
+    resolved: tuple[int, ...] = ()
 
     @property
     def has_approvals(self) -> bool:

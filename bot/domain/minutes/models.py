@@ -146,7 +146,8 @@ class MinutesSource:
     ``is_time_known`` is False if notes added the meeting, as they only give its day.
     ``has_statements`` is only loaded for editing. ``listed`` are the references of the
     records in the saved notes, which may have belonged to earlier minutes then.
-    ``was_posted`` is set by a circulation that had nothing new to post.
+    ``was_posted`` is set by a circulation that had nothing new to post. ``corrects``
+    is the version that was posted before, and only loaded for messages.
     """
 
     group: str
@@ -163,6 +164,7 @@ class MinutesSource:
     has_statements: bool = False
     listed: frozenset[str] = frozenset()
     was_posted: bool = False
+    corrects: MinutesVersion | None = None
 
     @property
     def newest(self) -> MinutesVersion | None:
@@ -212,6 +214,11 @@ class MinutesSource:
     def corrections(self) -> tuple[MinutesFeedback, ...]:
         """The unresolved corrections."""
         return tuple(a for a in self.answers if a.text and not a.is_settled)
+
+    def to_resolve(self, answer_id: int = 0) -> dict[int, bool]:
+        """Return which suggestions a correction answers: the named or only one."""
+        is_alone = len(self.corrections) == 1
+        return {each.id: is_alone or each.id == answer_id for each in self.corrections}
 
     @property
     def agreed(self) -> int:

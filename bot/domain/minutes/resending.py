@@ -1,36 +1,14 @@
-"""The decisions and actions of corrected notes that are merged with edited minutes."""
+"""The decisions and actions of resent notes that have taken over earlier edits."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from bot.domain.minutes.corrections import as_correction, link_edited_decisions
 from bot.domain.minutes.drafts import NotesItem
-from bot.domain.minutes.merging import Items
 
 AS_EDITED = "This stays as it was saved when the minutes were edited."
 _UNDOES_EDIT = "This would undo an edit to the minutes, so I've left it unticked."
 _Cells = tuple[object, ...]
-
-
-def items_to_merge(
-    original: Sequence[NotesItem],
-    edited: Sequence[NotesItem],
-    sent: Sequence[NotesItem],
-) -> Items:
-    """Return what the merge needs to know about the items of its three texts."""
-    wordings: dict[str, str] = {}
-    for item in (*sent, *edited, *original):
-        for values in filter(None, (item.cells, item.current)):
-            wordings.setdefault(values.text, _identity(item))
-    before, after, new = map(_stated, (original, edited, sent))
-    decisions = {_identity(item) for item in original if item.is_decision}
-    shared = decisions.intersection(before, after, new)
-    disputed = (key for key in shared if before[key] not in {after[key], new[key]})
-    return Items(
-        wordings=wordings,
-        disputed=frozenset(disputed),
-        removed=frozenset(before.keys() - (after.keys() & new.keys())),
-    )
 
 
 def merged_items(
@@ -39,7 +17,7 @@ def merged_items(
     original: Sequence[NotesItem],
     sent: Sequence[NotesItem],
     *,
-    is_settled: bool,
+    is_settled: bool = True,
 ) -> Iterator[NotesItem]:
     """Yield the items of the merged text, so that only its changes change records.
 

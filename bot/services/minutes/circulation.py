@@ -38,6 +38,13 @@ def as_posted(work: UnitOfWork, record: MinutesSource) -> MinutesSource:
     return replace(record, versions=tuple(versions))
 
 
+def with_corrected(work: UnitOfWork, record: MinutesSource) -> MinutesSource:
+    """Return a record with the version that was posted before its latest, if any."""
+    earlier = tuple(each for each in record.versions if each.revision < record.revision)
+    posted = as_posted(work, replace(record, versions=earlier))
+    return replace(record, corrects=posted.newest)
+
+
 def recall(work: UnitOfWork, meeting: Meeting, revisions: Iterable[int]) -> set[int]:
     """Remove withdrawn versions' files; return the ids of those who got an email."""
     emailed = set()

@@ -30,7 +30,7 @@ from bot.domain.minutes import (
 )
 from bot.domain.minutes import rules as minutes_rules
 from bot.domain.minutes import text as minutes_text
-from bot.domain.minutes.edits import AFTER_EDIT
+from bot.domain.minutes.edits import AFTER_EDIT, last_applied
 from bot.domain.minutes.imports import NotesImport
 from bot.domain.minutes.keys import CirculatedKey
 from bot.services.group.unit_of_work import (
@@ -149,6 +149,8 @@ def publish(
     tidied = minutes_text.tidy_body(body)
     has_changes = notes_import is not None and notes_import.has_changes
     # An edit that has been answered is not offered again, even if nothing was ticked.
+    if notes_import and notes_import.is_edit:
+        has_changes |= last_applied(record.versions) != [tidied]
     if latest is None or latest.body != tidied or has_changes or reason == AFTER_EDIT:
         reason = normalise_line(reason)[: minutes.MAX_REASON]
         latest = add_version(
@@ -265,13 +267,37 @@ def resolve_correction(work: UserUnitOfWork, *, answer_id: int) -> SavedFeedback
     return SavedFeedback(feedback=feedback, is_new=is_new)
 
 
+def answer_suggestion(work: UserUnitOfWork, answer_id: int) -> None:
+    """Resolve a suggestion that a correction answers, and tell its author once."""
+    feedback = minutes_rows.get_feedback(work.session, work.sig.id, answer_id)
+    minutes_rows.resolve_correction(work.session, answer_id)
+    for member in work.roster():
+        if member.is_active and member.person.id == feedback.person_id != work.actor_id:
+            work.notify_user(
+                member.person,
+                MessageKind.MINUTES_CORRECTED,
+                answer_id,
+                key=f"minutes:corrected:{answer_id}",
+                until=_CORRECTION_LIFETIME,
+            )
+
+
+@message_loader
+def load_answered(work: UnitOfWork, message: OutboxMessage) -> MinutesFeedback | None:
+    """Load a suggestion for its author, unless the correction has been undone."""
+    feedback = minutes_rows.get_feedback(work.session, work.sig.id, message.object_id)
+    return feedback if feedback.is_settled else None
+
+
 @meeting_loader
 def load_message(
     work: UnitOfWork, meeting: Meeting, message: OutboxMessage
 ) -> tuple[MinutesSource, int] | None:
     """Load circulated minutes and the revision that the message refers to."""
     key = CirculatedKey.match(message.key)
-    return (load_record(work, meeting), key.revision) if key else None
+    if key is None:
+        return None
+    return circulation.with_corrected(work, load_record(work, meeting)), key.revision
 
 
 # Finds the post of circulated minutes that a refresh message updates.

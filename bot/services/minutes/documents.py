@@ -76,7 +76,7 @@ def load_posted(
     if revision != record.revision:
         versions = (each for each in record.versions if each.revision <= revision)
         record = replace(record, versions=tuple(versions), approval=None)
-    return record, _design(work)
+    return circulation.with_corrected(work, record), _design(work)
 
 
 def _design(work: UnitOfWork) -> GroupDesign:

@@ -72,11 +72,13 @@ def move(
     approved = [ref for each in imports_in_force(versions) for ref in each.approved]
     moved = tuple(approvals.move(work, source.meeting, target, approved))
     minutes = record_to_print(work, target.number, is_added=is_added)
-    body, unedited = _moved_text(minutes, source, versions, compose)
+    body, unedited = _moved_text(minutes, versions, compose)
     record = replace(
         record,
         composed=unedited,
         has_unanswered_edits=False,
+        is_restored=False,
+        resolved=(),
         edited_items=edits.edited_items(versions),
         added_meeting=is_added,
         approved=moved,
@@ -127,23 +129,17 @@ def _chosen_versions(form: FormReader, source: MinutesSource) -> list[MinutesVer
 
 
 def _moved_text(
-    minutes: MinutesSource,
-    source: MinutesSource,
-    versions: Sequence[MinutesVersion],
-    compose: Compose,
+    minutes: MinutesSource, versions: Sequence[MinutesVersion], compose: Compose
 ) -> tuple[str, str]:
-    """Return the text for its new meeting and, if it was edited, the unedited one."""
+    """Return the whole text for its new meeting and, if edited, the unedited one."""
+    latest = versions[-1].body
+    notes = edits.notes_section(latest)
+    body = compose(minutes, notes or latest)
     texts = edits.edited_text(versions)
-    original = texts[0] if texts else versions[-1].body
-    staying = [each for each in source.versions if each not in versions]
-    if edits.edited_text(staying):  # the edits that the notes took over stay too
-        notes, *later = versions
-        versions = [replace(notes, notes_import=NotesImport(has_text=True)), *later]
-    if not edits.notes_section(versions[-1].body):
-        return compose(minutes, versions[-1].body), ""
-    unedited = compose(minutes, edits.notes_section(original))
-    body = edits.with_edits(unedited, versions)
-    return body, unedited if texts else ""
+    if not (texts and notes):
+        return body, ""
+    unedited = compose(minutes, edits.notes_section(texts[0]))
+    return edits.with_remarks_of(body, *texts), unedited
 
 
 def _movable(work: UserUnitOfWork, meeting: Meeting) -> MinutesSource:

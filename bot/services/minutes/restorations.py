@@ -149,6 +149,8 @@ def _restore_records(
         attendance_before=meeting.attendance,
         attendance_after=attendance,
         has_statements=replaced is not None,
+        is_restored=True,
+        resolved=(),
         replaced=replaced or (),
         approved=tuple(sorted(_approved(target) - _approved(current))),
         unapproved=approvals.keep_only(work, meeting, _approved(target)),

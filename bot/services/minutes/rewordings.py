@@ -1,17 +1,21 @@
 """Correct the wording of a decision, in its record and in its meeting's minutes."""
 
+from dataclasses import replace
+
 from bot.domain.common.form_input import FormValues
 from bot.domain.common.permissions import Permission
 from bot.domain.group.registers import EditResult
 from bot.domain.meetings.decisions import RecordedDecision
 from bot.domain.minutes import wordings
-from bot.domain.minutes.edits import REWORDED
+from bot.domain.minutes.edits import REWORDED, last_applied, written_text
+from bot.domain.minutes.imports import NotesImport
 from bot.domain.minutes.lists import Escape, with_decision
 from bot.services import decisions
 from bot.services.group.unit_of_work import UserUnitOfWork, command
 from bot.services.minutes import live
 from bot.services.minutes.commands import add_version, after_change, lock_meeting
 from storage.meetings import decisions as decision_rows
+from storage.minutes import records as minutes_rows
 
 
 @command(Permission.RECORD_DECISION)
@@ -43,6 +47,12 @@ def reword(
         body = with_decision(body, edited.stored, escape)
     if body != latest.body:
         meeting = record.meeting
-        add_version(work, meeting, body, takes_in=latest.takes_in, reason=REWORDED)
+        added = add_version(
+            work, meeting, body, takes_in=latest.takes_in, reason=REWORDED
+        )
+        applied = {written_text(each) for each in last_applied(record.versions)}
+        if applied == {written_text(latest.body)}:
+            added = replace(added, notes_import=NotesImport(is_edit=True))
+            minutes_rows.update_version(work.session, meeting.id, added)
         after_change(work, meeting, "wrote minutes")
     return edited

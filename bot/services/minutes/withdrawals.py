@@ -68,6 +68,8 @@ def undo(
             work, meeting, latest.body, takes_in=latest.takes_in, reason=reason
         )
     undone = [] if keep_draft else edits.last_step(versions)
+    for each in imports_in_force(undone):
+        minutes_rows.reopen_corrections(work.session, each.resolved)
     withdrawal = retract(work, meeting, undone or [latest], undone=undone, reason="")
     withdrawal = without_added_meeting(work, withdrawal, undone)
     has_preview = undone == [latest]

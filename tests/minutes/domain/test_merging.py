@@ -2,7 +2,7 @@
 
 import pytest
 
-from bot.domain.minutes.merging import Items, lines_only_in, merge_edits
+from bot.compat.adapters.minutes_merging import Items, lines_only_in, merge_edits
 
 PILOT = "The pilot runs in three wards of the county hospital until May."
 COSTS = "Costs rose by 12 per cent."
@@ -146,7 +146,7 @@ def test_notes_overrule_an_edit_that_they_contradict(original, edited, notes):
 
 
 def test_edit_is_reported_if_too_many_lines_have_changed_to_compare(monkeypatch):
-    monkeypatch.setattr("bot.domain.minutes.counterparts._MAX_PAIRS", 0)
+    monkeypatch.setattr("bot.compat.adapters.minutes_counterparts._MAX_PAIRS", 0)
     edited = COSTS.replace("Costs", "Fees")
 
     assert merge(COSTS, edited, LOWER) == (LOWER, (edited,))

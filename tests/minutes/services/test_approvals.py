@@ -214,11 +214,11 @@ def test_correction_to_no_takes_the_approvals_back_until_undone(group, line):
 def test_edit_takes_an_approval_back_or_gives_it(group):
     group.save(2, marked(group))
 
-    group.confirm(group.edit(2, MARKED, "| No |"))
+    group.confirm(group.correct(2, MARKED, "| No |"))
     assert states(group) == ("circulated", "proposed")
     assert ADOPTION not in group.record(2).newest.body
 
-    group.confirm(group.edit(2, "| No |", MARKED))
+    group.confirm(group.correct(2, "| No |", MARKED))
     assert states(group) == ("approved", "adopted")
 
 
@@ -226,7 +226,7 @@ def test_edit_takes_an_approval_back_or_gives_it(group):
 def test_edited_approval_outlasts_corrected_notes(group, sent, edited):
     notes = marked(group).replace(MARKED, sent)
     group.save(2, notes)
-    group.confirm(group.edit(2, sent, edited))
+    group.confirm(group.correct(2, sent, edited))
     before = states(group)
 
     result = group.confirm(group.preview(2, f"{notes}\n\nPiet left early."))
@@ -237,7 +237,7 @@ def test_edited_approval_outlasts_corrected_notes(group, sent, edited):
 def test_approval_that_an_edit_has_refused_is_not_offered(group):
     notes = marked(group)
     group.save(2, notes)
-    group.confirm(group.edit(2, MARKED, "| No |"))
+    group.confirm(group.correct(2, MARKED, "| No |"))
 
     result = group.confirm(group.preview(2, f"{notes}\n\nWe met."), {10_000: True})
 

@@ -60,7 +60,7 @@ def test_cells_of_a_templates_row_both_apply(group, edited, resent, is_put_back)
         file = file.replace(*edit)
         edit = edit[::-1]
     group.save(2, file)
-    group.confirm(group.edit(2, *edit))
+    group.confirm(group.correct(2, *edit))
     file = file.replace(*CELLS[resent])
 
     for _ in range(2):
@@ -78,7 +78,7 @@ def resend(group, number, text, *, prefers_edits):
 
 @pytest.mark.parametrize("prefers_edits", [False, True])
 def test_answer_about_a_deleted_action_lasts(group, prefers_edits):
-    group.confirm(group.edit(1, ROOM, ""))
+    group.confirm(group.correct(1, ROOM, ""))
     notes = "We met.\n\n" + NOTES.replace("1 June", "9 June")
 
     resend(group, 1, notes, prefers_edits=prefers_edits)
@@ -100,7 +100,7 @@ def test_withdrawn_decision_in_other_words_is_asked_about(group, prefers_edits):
 
 @pytest.mark.parametrize("prefers_edits", [False, True])
 def test_attendance_follows_the_answer(group, prefers_edits):
-    group.confirm(group.edit(1, "Anna Tamm\n", "Piet Sousa\n"))
+    group.confirm(group.correct(1, "Anna Tamm\n", "Piet Sousa\n"))
     notes = NOTES.replace("Anna Tamm\n", "Tallinn Health Cluster\n")
 
     resend(group, 1, notes, prefers_edits=prefers_edits)
@@ -111,7 +111,7 @@ def test_attendance_follows_the_answer(group, prefers_edits):
 
 
 def test_owner_follows_a_line_that_has_become_a_row(group):
-    group.confirm(group.edit(1, "Anna Tamm to", "Piet Sousa to"))
+    group.confirm(group.correct(1, "Anna Tamm to", "Piet Sousa to"))
     row = table("1 | Book a room | Anna Tamm | 1 June 2027 | Open")
 
     resend(group, 1, NOTES.replace(ROOM, row), prefers_edits=False)
@@ -123,7 +123,7 @@ def test_owner_follows_a_line_that_has_become_a_row(group):
 def test_new_date_keeps_an_edit_to_or_from_all_clusters(group, owners):
     notes = f"Action: {owners[0]} to name two speakers by 1 July 2027"
     group.save(2, notes)
-    group.confirm(group.edit(2, *owners))
+    group.confirm(group.correct(2, *owners))
     before = group.statuses()
 
     group.save(2, notes.replace("1 July", "9 July"))
@@ -137,7 +137,7 @@ def test_edit_made_since_the_preview_is_merged_with_what_was_typed(group):
     view = group.edit_item(view, 2, due="2027-06-09")
     view = group.edit_item(view, 9, kind="decision", text="We go French")
     assert group.merge_edits(view) is None
-    group.confirm(group.edit(1, "green", "blue"))
+    group.confirm(group.correct(1, "green", "blue"))
 
     group.confirm(view)
 
@@ -147,7 +147,7 @@ def test_edit_made_since_the_preview_is_merged_with_what_was_typed(group):
 
 
 def test_added_action_stays_after_a_change_in_the_preview(group):
-    group.confirm(group.edit(1, ROOM, f"{ROOM}\n\n{SLIDES}"))
+    group.confirm(group.correct(1, ROOM, f"{ROOM}\n\n{SLIDES}"))
     view = group.edit_item(group.preview(1, NOTES), 2, due="2027-06-09")
 
     group.confirm(view)
@@ -157,7 +157,7 @@ def test_added_action_stays_after_a_change_in_the_preview(group):
 
 def test_decision_written_over_a_remark_outlasts_its_deletion(group):
     group.save(1, f"It was cold.\n\n{NOTES}")
-    group.confirm(group.edit(1, "It was cold.", FRENCH))
+    group.confirm(group.correct(1, "It was cold.", FRENCH))
 
     resend(group, 1, NOTES, prefers_edits=True)
 
@@ -186,7 +186,7 @@ def test_decision_is_not_withdrawn_without_being_in_the_preview(group):
 def test_answer_leaves_one_version_of_an_action_with_a_new_word(group, prefers_edits):
     line = "Action: Piet Sousa to nominate two speakers by 25 June 2027"
     group.save(2, line)
-    group.confirm(group.edit(2, "25", "30"))
+    group.confirm(group.correct(2, "25", "30"))
 
     resend(group, 2, line.replace("two", "three"), prefers_edits=prefers_edits)
 
@@ -198,7 +198,7 @@ def test_answer_leaves_one_version_of_an_action_with_a_new_word(group, prefers_e
 def test_decision_follows_the_answer(group, prefers_edits):
     line = "Decision: The workshop will be held in Aarhus"
     group.save(2, line)
-    group.confirm(group.edit(2, "Aarhus", "Odense"))
+    group.confirm(group.correct(2, "Aarhus", "Odense"))
 
     resend(group, 2, line.replace("Aarhus", "Ribe"), prefers_edits=prefers_edits)
 
@@ -242,7 +242,7 @@ def test_answer_leaves_one_version_of_a_rewritten_line(
 def test_row_that_is_matched_by_hand_follows_the_chosen_text(group):
     row = table("21 | Print the leaflets | Anna Tamm | 15 June 2027 | Open")
     group.save(2, row)
-    group.confirm(group.edit(2, "Anna Tamm", "Piet Sousa"))
+    group.confirm(group.correct(2, "Anna Tamm", "Piet Sousa"))
     view = group.preview(2, row.replace("Print the leaflets", "Produce a brochure"))
     view = group.merge_edits(view, prefers_edits=False)
     assert view.draft.items[0].choices
@@ -289,7 +289,7 @@ def test_moved_line_in_other_words_can_be_skipped(group, lines, prefers_edits):
 def test_new_action_in_the_place_of_a_moved_one_can_be_applied(group):
     hotel = "Action: Anna Tamm to find a hotel by 5 July 2027"
     group.save(2, f"{SLIDES}\n\nWe met.")
-    group.confirm(group.edit(2, "2 June", "9 June"))
+    group.confirm(group.correct(2, "2 June", "9 June"))
     view = group.preview(2, f"{hotel}\n\nWe met.\n\n{REWORDINGS[1][2]}")
     view = group.merge_edits(view, prefers_edits=True)
 
@@ -302,8 +302,8 @@ def test_new_action_in_the_place_of_a_moved_one_can_be_applied(group):
 
 @pytest.mark.parametrize("prefers_edits", [False, True])
 def test_each_conflict_can_have_its_own_answer(group, prefers_edits):
-    group.confirm(group.edit(1, "green", "blue"))
-    group.confirm(group.edit(1, "a van", "a bus"))
+    group.confirm(group.correct(1, "green", "blue"))
+    group.confirm(group.correct(1, "a van", "a bus"))
     view = group.preview(1, NOTES.replace("green", "red").replace("van", "car"))
     view = group.merge_edits(view, prefers_edits=prefers_edits)
 
@@ -315,16 +315,16 @@ def test_each_conflict_can_have_its_own_answer(group, prefers_edits):
 
 
 def test_single_change_needs_no_review(group):
-    group.confirm(group.edit(1, "green", "blue"))
+    group.confirm(group.correct(1, "green", "blue"))
     view = group.preview(1, NOTES.replace("green", "red"))
 
     assert not group.merge_edits(view, prefers_edits=True).draft.merged.changes
 
 
 def test_answer_does_not_cover_an_edit_made_since_the_question(group):
-    group.confirm(group.edit(1, "green", "blue"))
+    group.confirm(group.correct(1, "green", "blue"))
     view = group.preview(1, NOTES.replace("green", "red").replace("van", "car"))
-    group.confirm(group.edit(1, "a van", "a bus"))
+    group.confirm(group.correct(1, "a van", "a bus"))
 
     merged = group.merge_edits(view, prefers_edits=False).draft.merged
 
@@ -346,7 +346,7 @@ def test_two_changes_to_a_sentence_are_not_combined(group):
 
 def test_deleted_line_does_not_return_unseen_in_other_words(group):
     group.save(2, f"{TRIAL}\n\nWe met.")
-    group.confirm(group.edit(2, TRIAL, ""))
+    group.confirm(group.correct(2, TRIAL, ""))
 
     view = group.preview(2, "We met.\n\nDecision: Testing ends in May")
 

@@ -53,7 +53,7 @@ def approve(group, number=1):
 
 
 def apply_edit(group, old, new):
-    result = group.confirm(group.edit(1, old, new))
+    result = group.confirm(group.correct(1, old, new))
     assert result.is_posted
     assert group.changes(1) is None
     return result.record.newest.body
@@ -120,7 +120,7 @@ def test_next_meeting_does_not_approve_an_unanswered_edit(group):
 
 
 def test_unticked_change_is_not_offered_again(group):
-    group.confirm(group.edit(1, "1 June", "9 June"), {0: False})
+    group.confirm(group.correct(1, "1 June", "9 June"), {0: False})
 
     assert group.changes(1) is None
     printed = printing.printable(body(group))
@@ -301,7 +301,7 @@ def test_untouched_owner_in_a_template_survives_an_edit_to_its_row(group):
     group.restore(1, 1)
     group.save(2, group.template(2).replace("June 2027 |  |", "June 2027 | Done |"))
 
-    group.confirm(group.edit(2, "| Done |", "|  |"))
+    group.confirm(group.correct(2, "| Done |", "|  |"))
 
     assert (owner_of(group.actions()[0]), group.statuses()) == ("Anna Tamm", ["open"])
 
@@ -310,7 +310,7 @@ def test_untouched_owner_in_a_template_survives_an_edit_to_its_row(group):
 def test_overwritten_leftover_is_a_new_decision(group, text):
     group.save(2, GREEN)
 
-    group.confirm(group.edit(2, "The logo is green", text))
+    group.confirm(group.correct(2, "The logo is green", text))
     group.save(1, NOTES.replace(GREEN, ""))
 
     assert group.decisions() == [
@@ -356,10 +356,10 @@ def test_unticked_change_to_an_earlier_action_is_marked_until_it_is_saved(group)
     group.after(2)
     group.save(2, group.template(2).replace("1 June", "5 June"))
 
-    group.confirm(group.edit(2, "5 June", "9 June"), {0: False})
+    group.confirm(group.correct(2, "5 June", "9 June"), {0: False})
     assert "Book a room (recorded as A-1, without this change) |" in body(group, 2)
 
-    group.confirm(group.edit(2, "9 June", "8 June"))
+    group.confirm(group.correct(2, "9 June", "8 June"))
     assert "without this change" not in body(group, 2)
 
 
@@ -562,7 +562,7 @@ def test_replaced_line_is_never_spliced_with_the_notes_change(group, answer):
 @pytest.mark.parametrize("listed", ["{0}\n{1}", "{1}\n{0}"])
 def test_edited_attendance_list_has_each_cluster_once_after_new_notes(group, listed):
     names = "- Tallinn Health Cluster", "- Lisbon Health Cluster"
-    group.confirm(group.edit(1, f"{names[0]}\n", f"{listed.format(*names)}\n"))
+    group.confirm(group.correct(1, f"{names[0]}\n", f"{listed.format(*names)}\n"))
 
     result = group.confirm(group.preview(1, f"We met.\n\n{NOTES}"))
 
@@ -573,7 +573,7 @@ def test_edited_attendance_list_has_each_cluster_once_after_new_notes(group, lis
 def test_line_comes_back_in_its_place(group):
     group.save(2, f"It was cold.\n{SLIDES}")
     other = "Action: Anna Tamm to call the mayor by 2 June 2027"
-    group.confirm(group.edit(2, f"cold.  \n{SLIDES}", f"warm.  \n{other}"))
+    group.confirm(group.correct(2, f"cold.  \n{SLIDES}", f"warm.  \n{other}"))
 
     group.save(2, f"It was cold.\n{SLIDES.replace('2 June', '9 June')}")
 
@@ -604,7 +604,7 @@ def test_edit_of_a_deleted_line_does_not_pass_to_the_changed_one_above(group, is
     if is_mark:
         group.withdraw_decision(2, 4)
     else:
-        group.confirm(group.edit(2, "English.", "English. And in Dutch."))
+        group.confirm(group.correct(2, "English.", "English. And in Dutch."))
     school = school.replace("Riga", "Vilnius")
     view = group.preview(2, f"{school}\n{SLIDES}")
 
@@ -632,9 +632,9 @@ def test_last_apology_can_be_removed(group, way):
     if way == "resent":
         group.save(1, NOTES)
     elif way == "notes":
-        group.confirm(group.edit(1, "Apologies: Piet Sousa", "Apologies: none"))
+        group.confirm(group.correct(1, "Apologies: Piet Sousa", "Apologies: none"))
     else:
-        group.confirm(group.edit(1, "Apologies: Lisbon Health Cluster.", ""))
+        group.confirm(group.correct(1, "Apologies: Lisbon Health Cluster.", ""))
 
     assert not group.record(1).present.apologies
     assert "Apologies: Lisbon" not in body(group)

@@ -43,7 +43,7 @@ def state(group):
 def test_copy_of_the_unedited_file_keeps_an_edit(group, old, new):
     group.save(2, NOTES)
     before = state(group)
-    group.confirm(group.edit(2, old, new))
+    group.confirm(group.correct(2, old, new))
     edited = state(group)
     assert edited != before
 
@@ -51,7 +51,7 @@ def test_copy_of_the_unedited_file_keeps_an_edit(group, old, new):
         group.save(number, NOTES)
         assert state(group) == edited
 
-    group.confirm(group.edit(2, new, old))
+    group.confirm(group.correct(2, new, old))
     assert state(group) == before
 
 
@@ -81,7 +81,7 @@ def test_copy_does_not_restore_an_erased_name(group, number):
 
 
 def test_restoring_withdrawn_minutes_restores_their_records(group):
-    group.confirm(group.edit(1, "| Anna Tamm", "| Piet Sousa"))
+    group.confirm(group.correct(1, "| Anna Tamm", "| Piet Sousa"))
     group.do(actions.set_due_date, number=1, due_on=date(2027, 8, 1))
 
     def records():
@@ -101,7 +101,7 @@ def test_restoring_withdrawn_minutes_restores_their_records(group):
 def test_updating_records_keeps_an_edit_to_the_attendance(group):
     group.edit(1, "## Present\n", "## Present\n\nAlso a visitor.\n")
 
-    group.confirm(group.edit(1, "a van", "a bus"))
+    group.confirm(group.correct(1, "a van", "a bus"))
 
     assert "Also a visitor." in group.record(1).newest.body
 
@@ -260,7 +260,7 @@ def test_corrected_cluster_is_not_closed_when_its_cell_grows(group):
 
 def test_undo_takes_back_an_edit_together_with_its_effects(group):
     before = group.record(1).newest, group.decisions()
-    group.confirm(group.edit(1, "a van", "a bus"))
+    group.confirm(group.correct(1, "a van", "a bus"))
 
     _, preview = group.undo(1)
 

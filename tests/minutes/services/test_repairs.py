@@ -138,7 +138,7 @@ def test_move_does_not_guess_where_earlier_versions_belong(group):
 
 
 def test_move_leaves_earlier_edits_with_their_meeting(group):
-    group.confirm(group.edit(1, FEE, f"{FEE}\n\nDecision: We buy a van"))
+    group.confirm(group.correct(1, FEE, f"{FEE}\n\nDecision: We buy a van"))
     group.save(1, JANUARY.replace("Anna Tamm", "Piet Sousa"))
     assert group.edit(1, "Meeting of", "Call of") is None
 
@@ -213,13 +213,13 @@ def test_edit_replaces_an_earlier_rewording(group):
     """Earlier releases reworded a decision without changing its minutes."""
     group.do(decisions.reword, number=1, version=1, values={"text": "A higher fee"})
 
-    group.confirm(group.edit(1, "450", "475"))
+    group.confirm(group.correct(1, "450", "475"))
 
     assert group.decisions() == [(1, FEE.replace("450", "475"))]
 
 
 def test_action_follows_an_edit(group):
-    group.confirm(group.edit(1, "1 June", "9 June"))
+    group.confirm(group.correct(1, "1 June", "9 June"))
 
     assert [str(action.due_on) for action in group.actions()] == ["2027-06-09"]
 

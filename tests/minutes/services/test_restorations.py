@@ -13,9 +13,11 @@ from support.meetings.monthly_minutes import after_first_minutes
 pytestmark = pytest.mark.extended
 
 CHANGES = {
-    "added line": lambda group: group.confirm(group.edit(1, ROOM, f"{ROOM}\n{SLIDES}")),
-    "deleted line": lambda group: group.confirm(group.edit(1, f"{GREEN}  \n", "")),
-    "edited date": lambda group: group.confirm(group.edit(1, "1 June", "9 June")),
+    "added line": lambda group: group.confirm(
+        group.correct(1, ROOM, f"{ROOM}\n{SLIDES}")
+    ),
+    "deleted line": lambda group: group.confirm(group.correct(1, f"{GREEN}  \n", "")),
+    "edited date": lambda group: group.confirm(group.correct(1, "1 June", "9 June")),
     "unticked edit": lambda group: group.confirm(
         group.edit(1, "1 June", "9 June"), {0: False}
     ),

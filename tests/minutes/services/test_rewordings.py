@@ -68,7 +68,7 @@ def test_released_use_case_still_rewords(group, keyword):
 def test_rewording_can_be_edited_back(group):
     group.reword("Charge more")
 
-    group.confirm(group.edit(1, "Charge more", FEE))
+    group.confirm(group.correct(1, "Charge more", FEE))
 
     assert group.decisions() == [(1, FEE)]
 
@@ -120,7 +120,7 @@ def test_minutes_follow_a_rewording(group, text):
     assert f"**D-1** {text} (adopted)" in html.unescape(record.newest.body)
     assert f"Decision: {text}\n" in html.unescape(record.newest.body)
     assert group.edit(1, "Meeting of", "Call of") is None
-    group.confirm(group.edit(1, "| 1 June", "| 9 June"))
+    group.confirm(group.correct(1, "| 1 June", "| 9 June"))
     assert group.decisions() == [(1, text)]
 
 
@@ -132,7 +132,7 @@ def test_notes_that_catch_up_with_a_rewording_change_nothing(group, is_other_edi
     )
     group.reword("We rent a domain", number=2)
     if is_other_edited:
-        group.confirm(group.edit(2, "conference too", "summer school"))
+        group.confirm(group.correct(2, "conference too", "summer school"))
 
     assert group.edit(2, "We buy a domain.", "We rent a domain.") is None
 
@@ -205,7 +205,7 @@ def test_minutes_show_what_their_own_meeting_has_superseded(group, month, status
 def test_undo_says_if_the_version_that_applies_was_never_circulated(group, is_reworded):
     if is_reworded:
         group.reword("Charge more")
-    group.confirm(group.edit(1, "1 June", "9 June"))
+    group.confirm(group.correct(1, "1 June", "9 June"))
 
     text = withdrawal_views.correction(group.undo(1)[0]).text
 
@@ -249,7 +249,7 @@ def test_rewording_still_counts_after_its_post_is_undone(group):
     group.reword("Charge more")
     group.do(withdrawals.undo, number=1, revision=2, keep_draft=True)
 
-    group.confirm(group.edit(1, "Charge more", "Charge less"))
+    group.confirm(group.correct(1, "Charge more", "Charge less"))
 
     assert group.record(1).newest.body.count("Charge less") == 2
 

@@ -102,7 +102,7 @@ def test_scope_from_an_edit_outlasts_copies_of_the_cell(group, first, then):
     group.save(1, room_for(first))
     group.save(2, room_for(first))
 
-    group.confirm(group.edit(2, f"| {first} |", f"| {then} |"))
+    group.confirm(group.correct(2, f"| {first} |", f"| {then} |"))
     group.save(3, room_for(first))
 
     assert open_owners(group) == OWNERS[then]
@@ -242,7 +242,7 @@ def test_reassignment_that_an_edit_reverses_leaves_the_minutes(group, first, the
     group.save(1, room_for(first))
     group.save(2, room_for(then))
 
-    group.confirm(group.edit(2, f"| {then} |", f"| {first} |"))
+    group.confirm(group.correct(2, f"| {then} |", f"| {first} |"))
 
     assert open_owners(group) == OWNERS[first]
     assert "A-3" not in group.record(2).newest.body

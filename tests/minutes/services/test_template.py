@@ -133,7 +133,7 @@ def test_edit_and_move_keep_the_other_entries(group):
     group.save(2, write(filled_in(group.template(2)), "A-1", 2, "Piet"))
     attendance = group.record(2).meeting.attendance
 
-    group.confirm(group.edit(2, "| 1 June", "| 9 June"))
+    group.confirm(group.correct(2, "| 1 June", "| 9 June"))
     group.after(3)
     group.move(2, 3)
 

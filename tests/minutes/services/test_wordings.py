@@ -27,7 +27,7 @@ def group(database):
 @pytest.fixture
 def misquoted(group):
     """The group, after an edit to the notes whose change to D-1 was unticked."""
-    group.confirm(group.edit(1, DRIVER, PILOT), {0: False})
+    group.confirm(group.correct(1, DRIVER, PILOT), {0: False})
     return group
 
 
@@ -103,7 +103,7 @@ def test_edit_does_not_reword_a_ruling(group):
     group.group.decide("We rent two buses", kind=DecisionKind.RULING)
     group.save(2, "Decision: We print two posters\nDecision: We rent two buses")
 
-    group.confirm(group.edit(2, "two", "three"))
+    group.confirm(group.correct(2, "two", "three"))
 
     assert group.misquotes(2) == ["Decision: We rent three buses"]
 

@@ -6,6 +6,7 @@ from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
 from bot.domain.minutes import lists
+from bot.domain.minutes.drafts import Correction
 from bot.domain.minutes.imports import ItemValues
 from bot.services import decisions
 from bot.services.minutes import (
@@ -16,7 +17,7 @@ from bot.services.minutes import (
     rewordings,
     withdrawals,
 )
-from bot.services.minutes.notes import commands, drafts, revisions
+from bot.services.minutes.notes import commands, drafts, revisions, typed_text
 from storage.actions import records as action_rows
 from storage.meetings import decisions as decision_rows
 from templates.common.text import markdown_inline
@@ -79,13 +80,9 @@ class MonthlyGroup:
         self.confirm(view, ticks)
         return shown(view)
 
-    def merge_edits(self, view, **options):
-        options |= {"names": NAMES, "compose": document.compose, "ticks": {}}
-        return self.do(drafts.merge_edits, token=view.draft.token, **options)
-
-    def choose_change(self, view, index, **options):
-        options |= {"names": NAMES, "compose": document.compose, "index": index}
-        return self.do(drafts.choose_change, token=view.draft.token, **options)
+    def refresh(self, view):
+        options = {"names": NAMES, "compose": document.compose, "ticks": {}}
+        return self.do(drafts.refresh, token=view.draft.token, **options)
 
     def answer(self, view, index, number):
         token = view.draft.token
@@ -125,8 +122,23 @@ class MonthlyGroup:
             compose=document.compose_markdown,
         )
 
+    def correct(self, number, old, new):
+        """Type into the minutes, and return the preview."""
+        record = self.record(number)
+        text = lists.without_lists(document.text_of(record))
+        assert old in text
+        correction = Correction(
+            revision=record.revision,
+            body=document.with_lists(record, text.replace(old, new)),
+            takes_in=record.takes_in,
+        )
+        self.do(typed_text.keep, number=number, correction=correction)
+        options = {"names": NAMES, "text_of": document.text_of}
+        draft = self.do(typed_text.propose, number=number, **options)
+        return self.do(drafts.store, draft=draft)
+
     def edit(self, number, old, new):
-        """Edit the text of minutes, and return the preview of the effects, if any."""
+        """Store a text as a script does; return the preview of its effects, if any."""
         record = self.record(number)
         text = lists.without_lists(document.text_of(record))
         assert old in text

@@ -21,6 +21,7 @@ from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import UserUnitOfWork, command
 from bot.services.meetings.lookup import get_by_number
 from bot.services.minutes import approvals, live
+from bot.services.minutes import commands as minutes_commands
 from bot.services.minutes.notes import drafts, parser, records, resends, revisions
 from bot.services.minutes.notes import items as note_items
 from bot.services.minutes.notes.records import SavedItems
@@ -29,7 +30,6 @@ from bot.services.minutes.notes.versions import NewVersion, Published, record_to
 from storage.actions import statements as statement_rows
 from storage.meetings import attendance as attendance_rows
 from storage.meetings import records as meeting_rows
-from storage.minutes import drafts as draft_rows
 from storage.minutes import records as minutes_rows
 
 _UNTICKED = "Its line wasn't ticked. To adopt it, select Undo and tick it."
@@ -55,8 +55,8 @@ def save(
     if draft.is_download:
         raise InvalidTransitionError(OWN_DOWNLOAD.format(number=draft.meeting))
     if resends.is_outdated(work, draft):
-        draft = resends.merge_again(work, draft, names or {}, compose)
-    meeting, is_added = held_meeting(work, draft.meeting or draft.held_on)
+        draft = resends.read_again(work, draft, names or {}, compose)
+    meeting, is_added = _meeting_of(work, draft)
     number = meeting.number
     revisions.require_unchanged(work, draft)
     items = note_items.up_to_date(work, replace(draft, meeting=number)).items
@@ -66,7 +66,7 @@ def save(
     save_attendance(work, meeting, draft.attendance, shown)
     saved = records.save_items(work, meeting, draft)
     decided = _approve(work, meeting, draft, names or {})
-    draft_rows.delete(work.session, work.sig.id, work.caller.person.id, token)
+    drafts.delete(work, draft)
     record = record_to_print(work, number, is_added=is_added)
     applied = [each for each in decided if not each.obstacle]
     notes_import = NotesImport(
@@ -112,7 +112,7 @@ def _result(
         is_held_back=published.has_unanswered_edits,
         is_attendance_only=draft.is_attendance_only,
         unanswered=sum(bool(item.choices) for item in draft.items),
-        replaced_edits=draft.merged.replaced_edits if draft.merged else 0,
+        replaced_edits=len(draft.correction.lost) if draft.correction else 0,
         approvals=(*decided, *_overlooked(draft)),
         **saved.counts,
     )
@@ -137,6 +137,15 @@ def _approve(
         else:
             allowed.append(each)
     return *approvals.apply(work, meeting, allowed), *refused
+
+
+def _meeting_of(work: UserUnitOfWork, draft: NotesDraft) -> tuple[Meeting, bool]:
+    """Like ``held_meeting``, but a typed text doesn't end a meeting in progress."""
+    if draft.is_edit and draft.meeting:
+        meeting = minutes_commands.lock_meeting(work, draft.meeting)
+        if meeting.status is MeetingStatus.IN_PROGRESS:
+            return meeting, False
+    return held_meeting(work, draft.meeting or draft.held_on)
 
 
 def held_meeting(work: UserUnitOfWork, held: int | date) -> tuple[Meeting, bool]:
@@ -191,7 +200,7 @@ def save_attendance(
 
 
 def _edited_decisions(draft: NotesDraft) -> Iterator[ImportedItem]:
-    for item in draft.items if draft.edit_of else ():
+    for item in draft.items if draft.is_edit else ():
         if item.is_decision and item.read:
             yield replace(item.read, numbers=item.numbers)
 
@@ -199,7 +208,7 @@ def _edited_decisions(draft: NotesDraft) -> Iterator[ImportedItem]:
 def _imported_items(draft: NotesDraft, saved: SavedItems) -> Iterator[ImportedItem]:
     """Yield the items that came from the notes, as the notes had them."""
     for index, item in enumerate(draft.items):
-        if item.read and not (item.choices or item.is_done or draft.edit_of):
+        if item.read and not (item.choices or item.is_done or draft.is_edit):
             numbers = saved.numbers.get(index, item.numbers)
             is_same_kind = item.is_decision == (
                 item.read.kind is NotesItemKind.DECISION

@@ -1,6 +1,6 @@
 """Drafts of imported notes: previewing, editing and forwarding them."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 
@@ -11,7 +11,7 @@ from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import Permission
 from bot.domain.group.cluster_profiles import sort_clusters
 from bot.domain.meetings import Meeting
-from bot.domain.minutes import MinutesSource, edits, linking, outcomes
+from bot.domain.minutes import MinutesFeedback, MinutesSource, edits, linking, outcomes
 from bot.domain.minutes.candidates import link_options
 from bot.domain.minutes.corrections import as_written
 from bot.domain.minutes.drafts import (
@@ -40,7 +40,7 @@ from bot.services.group.unit_of_work import (
 from bot.services.meetings import reminders as meeting_reminders
 from bot.services.minutes import approvals, statements
 from bot.services.minutes.notes import items as note_items
-from bot.services.minutes.notes import parser, resends, revisions
+from bot.services.minutes.notes import parser, resends, revisions, typed_text
 from bot.services.minutes.notes.revisions import Compose
 from storage.common.database import lock_globally
 from storage.meetings import records as meeting_rows
@@ -68,11 +68,11 @@ def parse(
 ) -> NotesDraft:
     """Parse a text into a draft. ``held`` is its meeting's number or date, if known.
 
-    Without ``compose``, any edits to the minutes are only merged in when it is saved.
+    Without ``compose``, any edits to the minutes are only taken over when it is saved.
     """
     draft = parser.read(work, text, names=names, held=held, part=part)
     if compose:
-        draft = resends.with_edits(work, draft, names, compose)
+        draft = resends.with_correction(work, draft, names, compose)
     offers = (
         replace(each, obstacle=each.obstacle or revisions.obstacle(work, each, names))
         for each in draft.approvals
@@ -122,7 +122,7 @@ def choose_link(
         if item.choices:
             history = note_items.history_of(work, draft)
             linked = linking.link_by_hand(item, number, history)
-            if draft.merged and history.earlier_version(number):
+            if draft.text and draft.correction and history.earlier_version(number):
                 linked = as_written(linked)  # its line has any edits that are to stay
             draft = draft.with_item(index, linked)
     return _save_changed(work, draft)
@@ -145,63 +145,19 @@ def sentences(work: UserUnitOfWork, *, token: str) -> list[str]:
 
 
 @command(Permission.WRITE_MINUTES)
-def merge_edits(
+def refresh(
     work: UserUnitOfWork,
     *,
     token: str,
     ticks: Mapping[int, bool],
     names: SlackNames,
     compose: Compose,
-    prefers_edits: bool | None = None,
 ) -> NotesPreview | None:
-    """Return a new preview if the user chooses a side, or if there are newer edits."""
+    """Return a new preview of notes if the minutes have been edited since."""
     draft = load(work, token).with_ticks(ticks)
-    if prefers_edits is None and not resends.is_outdated(work, draft):
+    if not resends.is_outdated(work, draft):
         return None
-    draft = resends.merge_again(
-        work, draft, names, compose, prefers_edits=prefers_edits
-    )
-    return _save_and_preview(work, draft)
-
-
-@command(Permission.WRITE_MINUTES)
-def choose_change(
-    work: UserUnitOfWork,
-    *,
-    token: str,
-    index: int,
-    is_wanted: bool,
-    names: SlackNames,
-    compose: Compose,
-) -> NotesPreview:
-    """Apply or skip one of the changes under review. Idempotent."""
-    draft = load(work, token)
-    merged = draft.merged
-    if merged is None or index not in range(len(merged.changes)):
-        return preview_of(work, draft)
-    change = merged.changes[index]
-    switched = tuple(each for each in merged.switched if each != change)
-    if is_wanted != change.is_default:
-        switched += (change,)
-    draft = resends.merge_again(
-        work,
-        draft,
-        names,
-        compose,
-        prefers_edits=merged.prefers_edits,
-        switched=switched,
-    )
-    return _save_and_preview(work, _with_reviewed(draft, merged.reviewed))
-
-
-@command(Permission.WRITE_MINUTES)
-def review_changes(work: UserUnitOfWork, *, token: str, start: int) -> NotesPreview:
-    """Go to a place in the list of changes; past its end, the items are shown."""
-    return _save_and_preview(work, _with_reviewed(load(work, token), start))
-
-
-def _with_reviewed(draft: NotesDraft, count: int) -> NotesDraft:
-    return replace(draft, merged=draft.merged and replace(draft.merged, reviewed=count))
+    return _save_and_preview(work, resends.read_again(work, draft, names, compose))
 
 
 @command(Permission.WRITE_MINUTES)
@@ -324,7 +280,19 @@ def change_meeting(
 @command(Permission.READ_MINUTES)
 def discard(work: UserUnitOfWork, *, token: str) -> None:
     """Delete the caller's draft."""
-    draft_rows.delete(work.session, work.sig.id, work.caller.person.id, token)
+    if draft := draft_rows.find(
+        work.session, work.sig.id, work.caller.person.id, token
+    ):
+        delete(work, draft)
+
+
+def delete(work: UserUnitOfWork, draft: NotesDraft) -> None:
+    """Delete a draft, and the typed text that it previews."""
+    key = work.session, work.sig.id, work.caller.person.id
+    draft_rows.delete(*key, draft.token)
+    typed = typed_text.find(work, draft.meeting or 0) if draft.is_edit else None
+    if typed and typed.correction == draft.correction:
+        draft_rows.delete(*key, typed.token)
 
 
 @command(Permission.READ_MINUTES)
@@ -407,6 +375,8 @@ def reopen(
     stated = {a.ref: a.selected for a in draft.approvals if not a.is_reversal}
     offers = (*approvals.propose(work, draft.held_on, stated), *reversals)
     draft = replace(draft, token=parser.new_token(), approvals=offers)
+    if draft.is_edit and draft.correction:
+        typed_text.store(work, draft)
     return _save_and_preview(work, draft)
 
 
@@ -425,8 +395,12 @@ def preview_of(work: UnitOfWork, draft: NotesDraft) -> NotesPreview:
     }
     notes = minutes_rows.list_notes(work.session, meeting.id) if meeting else ()
     versions = minutes_rows.versions(work.session, meeting.id) if meeting else ()
+    feedback: Sequence[MinutesFeedback] = ()
+    if meeting and draft.resolves:
+        feedback = minutes_rows.list_feedback(work.session, meeting.id)
     return NotesPreview(
         sig_id=work.sig.id,
+        suggestions=tuple(each for each in feedback if each.id in draft.resolves),
         has_edits=edits.edited_text(versions) is not None,
         has_withdrawn_edits=edits.has_withdrawn_edits(versions),
         draft=draft,
@@ -464,7 +438,7 @@ def preview_file(
         raise NotFoundError(f"M-{held} does not exist or has not taken place yet.")
     draft = replace(parser.read(work, text, names=names, held=held), file_name=name)
     if compose:
-        draft = resends.with_edits(work, draft, names, compose)
+        draft = resends.with_correction(work, draft, names, compose)
     result = preview_of(work, draft)
     slack_names = {
         key: names[user] for key, user in result.accounts.items() if user in names

@@ -185,7 +185,7 @@ def _without_erased(work: UnitOfWork, text: str, names: SlackNames) -> str:
 def _with_doubted_date(
     work: UnitOfWork, draft: NotesDraft, past: Sequence[Meeting]
 ) -> NotesDraft:
-    """Ask for the meeting if the notes may be a copy that has kept an old date."""
+    """Ask before notes with no date, or an old one, replace minutes."""
     dated = find_meeting(past, draft.meeting)
     if not (dated and draft.text) or dated.minutes_status is MinutesStatus.NONE:
         return draft
@@ -197,13 +197,16 @@ def _with_doubted_date(
         is_awaited = not (has_minutes or meeting.minutes_waived)
         if is_awaited or (draft.stated_on and draft.stated_on in dates):
             possible.append(meeting)
-    if not possible:
+    is_dated = draft.stated_on is not None and draft.stated_on <= work.today
+    if not possible and (is_dated or draft.stated_meeting == draft.meeting):
         return draft
-    readings = tuple(
+    readings = [
         Reading(day=meeting.starts_local.date(), meeting=meeting.number)
         for meeting in (*possible[-_MAX_PARTS:], dated)
-    )
-    return replace(draft, readings=readings, must_choose=True)
+    ]
+    if not (possible or find_meeting(past, work.today)):
+        readings.insert(0, Reading(day=work.today))
+    return replace(draft, readings=tuple(readings), must_choose=True)
 
 
 def _read_meeting(

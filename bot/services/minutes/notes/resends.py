@@ -1,14 +1,20 @@
-"""Merge corrected notes with edited minutes, and read the records from the result."""
+"""Propose resent notes, with the earlier edits that fit, in place of the minutes."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import cache, partial
 
 from bot.domain.meetings import Attendance
-from bot.domain.minutes import MinutesSource, edits, latest_version, outcomes, resending
-from bot.domain.minutes.drafts import MergedEdits, NotesDraft, NotesItem
+from bot.domain.minutes import (
+    MinutesSource,
+    MinutesVersion,
+    edits,
+    latest_version,
+    outcomes,
+    resending,
+)
+from bot.domain.minutes.drafts import Correction, NotesDraft, NotesItem
 from bot.domain.minutes.imports import NotesImport
-from bot.domain.minutes.merging import Items, LineChange, lines_only_in
 from bot.domain.minutes.notes.template.places import prepared_at
 from bot.domain.minutes.text import tidy_body
 from bot.services.group.owners import SlackNames
@@ -22,49 +28,60 @@ from storage.minutes import records as minutes_rows
 
 
 def is_outdated(work: UserUnitOfWork, draft: NotesDraft) -> bool:
-    """Whether a draft's minutes now have other edits than it was merged with."""
-    if not draft.text or draft.is_download:
-        return False
-    meeting = meeting_rows.find(work.session, work.sig.id, draft.meeting or 0)
-    versions = minutes_rows.versions(work.session, meeting.id) if meeting else ()
+    """Whether the minutes have other edits than a draft of notes has taken over."""
+    versions = _replaced_versions(work, draft)
     latest = latest_version(versions)
-    if draft.merged:
-        return latest is None or latest.revision != draft.merged.revision
+    if draft.text and draft.correction:
+        return latest is None or latest.revision != draft.correction.revision
     return edits.edited_text(versions) is not None
 
 
-def with_edits(
-    work: UserUnitOfWork,
-    draft: NotesDraft,
-    names: SlackNames,
-    compose: Compose,
-    *,
-    prefers_edits: bool | None = None,
-    switched: tuple[LineChange, ...] = (),
+def _replaced_versions(
+    work: UserUnitOfWork, draft: NotesDraft
+) -> Sequence[MinutesVersion]:
+    if not draft.text or draft.is_download:
+        return ()
+    meeting = meeting_rows.find(work.session, work.sig.id, draft.meeting or 0)
+    return minutes_rows.versions(work.session, meeting.id) if meeting else ()
+
+
+def with_correction(
+    work: UserUnitOfWork, draft: NotesDraft, names: SlackNames, compose: Compose
 ) -> NotesDraft:
-    """Return a newly read draft as it is with the edits to its meeting's minutes."""
-    if not (draft.meeting and is_outdated(work, draft)):
+    """Return a newly read draft as a correction, if its meeting has minutes."""
+    if not (draft.meeting and latest_version(_replaced_versions(work, draft))):
         return draft
     record = record_to_print(work, draft.meeting, is_added=False)
-    original, edited = edits.edited_text(record.versions) or ("", "")
+    body = tidy_body(compose(record, printed_notes(draft)))
+    if texts := edits.edited_text(record.versions):
+        body, lost = edits.with_earlier_edits(body, *texts)
+        correction = Correction(revision=record.revision, body=body, lost=lost)
+        draft = with_items_of(work, record, draft, correction, names)
+    changes = edits.own_changes(compose(record, ""), body)
+    return replace(
+        draft, changes=changes, resolves=record.to_resolve() if changes else {}
+    )
+
+
+def with_items_of(
+    work: UserUnitOfWork,
+    record: MinutesSource,
+    draft: NotesDraft,
+    correction: Correction,
+    names: SlackNames,
+) -> NotesDraft:
+    """Return a draft with the records that a text with earlier edits states."""
     read = cache(
         partial(parser.read_minutes, work, names=names, meeting=record.meeting)
     )
-    composed = tidy_body(compose(record, printed_notes(draft)))
-    old = read(original).items
-    known = resending.items_to_merge(old, read(edited).items, draft.items)
-    merged = _merge(record, composed, known, switched, prefers_edits=prefers_edits)
     applied = edits.last_applied(record.versions)[-1]
+    original, _ = edits.edited_text(record.versions) or (applied, applied)
     source = NotesImport(
         is_template=draft.is_template, prepared_at=prepared_at(draft.text)
     )
-    result = read(merged.body, source=source)
+    result = read(correction.body, source=source)
     items = resending.merged_items(
-        result.items,
-        read(applied).items,
-        old,
-        draft.items,
-        is_settled=merged.is_settled,
+        result.items, read(applied).items, read(original).items, draft.items
     )
     answered = [each for each in read(applied).approvals if each not in draft.approvals]
     approvals = (each for each in result.approvals if each not in answered)
@@ -72,45 +89,10 @@ def with_edits(
         draft,
         items=tuple(items),
         approvals=tuple(approvals),
-        attendance=_attendance(work, record, draft, (applied, merged.body), names),
-        merged=merged,
+        attendance=_attendance(work, record, draft, (applied, correction.body), names),
+        correction=correction,
     )
     return outcomes.describe(draft, note_items.history_of(work, draft))
-
-
-def _merge(
-    record: MinutesSource,
-    composed: str,
-    items: Items,
-    switched: tuple[LineChange, ...],
-    *,
-    prefers_edits: bool | None,
-) -> MergedEdits:
-    """Merge in favour of each side, to learn what the other would lose."""
-    texts = edits.edited_text(record.versions) or (composed, composed)
-    for_notes = edits.merge_of(composed, texts, items, prefers_edits=False)
-    for_edits = edits.merge_of(composed, texts, items, prefers_edits=True)
-    as_sent = for_notes.result()
-    as_edited = for_edits.result()
-    edited = lines_only_in(as_edited, as_sent)
-    sent = lines_only_in(as_sent, as_edited)
-    chosen = for_notes if prefers_edits is False else for_edits
-    changes = chosen.changes()
-    # The question comes first, and a single change is what it is about.
-    if (edited or sent) and (prefers_edits is None or len(changes) == 1):
-        changes = ()
-    body = chosen.result(switched) if prefers_edits or switched else as_sent
-    return MergedEdits(
-        revision=record.revision,
-        body=edits.with_records_of(body, composed, edited=texts[1]),
-        edited=edited,
-        sent=sent,
-        prefers_edits=prefers_edits,
-        changes=changes,
-        switched=switched,
-        kept=chosen.own_lines(),
-        removed_by_both=chosen.removed_by_both(),
-    )
 
 
 def _attendance(
@@ -126,26 +108,13 @@ def _attendance(
     return revisions.edited_attendance(work, meeting, *texts, names)
 
 
-def merge_again(
-    work: UserUnitOfWork,
-    old: NotesDraft,
-    names: SlackNames,
-    compose: Compose,
-    *,
-    prefers_edits: bool | None = None,
-    switched: tuple[LineChange, ...] = (),
+def read_again(
+    work: UserUnitOfWork, old: NotesDraft, names: SlackNames, compose: Compose
 ) -> NotesDraft:
     """Read a draft's notes again, keeping the user's changes to its items."""
-    if is_outdated(work, old):  # the answer was about other conflicts
-        prefers_edits = None
-        switched = ()
     new = parser.read(work, old.text, names=names, held=old.meeting, part=0)
-    new = with_edits(
-        work, new, names, compose, prefers_edits=prefers_edits, switched=switched
-    )
+    new = with_correction(work, new, names, compose)
     ticks = {(each.ref, each.is_reversal): each.selected for each in old.approvals}
-    if prefers_edits is not None:  # the answer may be about a "Yes" or "No"
-        ticks = {}
     approvals = (
         replace(each, selected=ticks.get((each.ref, each.is_reversal), each.selected))
         for each in new.approvals

@@ -255,7 +255,7 @@ def require_unchanged(work: UserUnitOfWork, draft: NotesDraft) -> None:
         return
     meeting = get_by_number(work, draft.meeting or 0)
     latest = latest_version(minutes_rows.versions(work.session, meeting.id))
-    if latest is None or latest.revision != draft.edit_of:
+    if (latest.revision if latest else 0) != draft.edit_of:
         raise StaleVersionError(
             f"The minutes of {meeting.ref} have been changed again since this preview, "
             "so I haven't applied it.",

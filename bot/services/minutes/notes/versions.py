@@ -5,7 +5,7 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from bot.domain.meetings import Meeting, MinutesStatus
-from bot.domain.minutes import MinutesSource, edits, lists
+from bot.domain.minutes import MinutesSource, MinutesVersion, edits, lists
 from bot.domain.minutes.drafts import NotesDraft
 from bot.domain.minutes.imports import NotesImport
 from bot.domain.minutes.notes.lines import normalise_spaces
@@ -48,7 +48,7 @@ class NewVersion:
         self._compose = compose
         self._names = names
         self._before = ""
-        if meeting.minutes_status is not MinutesStatus.NONE:
+        if draft.is_edit or meeting.minutes_status is not MinutesStatus.NONE:
             record = record_to_print(work, meeting.number, is_added=False)
             self._before = self._generate(record)
 
@@ -57,22 +57,40 @@ class NewVersion:
         draft = self._draft
         body = self._composed(record)
         is_unanswered = False
-        if draft.merged:
+        if draft.correction and draft.text:
             notes_import = replace(notes_import, composed=body)
-            body = self._merged(draft.merged.body, composed=body)
-        elif not (draft.text or draft.edit_of):
+            body = self._with_edits(draft.correction.body, composed=body)
+        elif not (draft.text or draft.is_edit):
             is_unanswered = revisions.is_unanswered(self._work, record, self._names)
-        is_draft = record.meeting.minutes_status is MinutesStatus.DRAFT
-        stays_draft = is_draft and (draft.is_attendance_only or draft.edit_of)
+        is_draft = record.meeting.minutes_status is not MinutesStatus.CIRCULATED
+        stays_draft = is_draft and (draft.is_attendance_only or draft.is_edit)
+        resolved = tuple(filter(draft.resolves.get, draft.resolves))
+        for answer_id in resolved:
+            minutes_commands.answer_suggestion(self._work, answer_id)
         is_posted = minutes_commands.publish(
             self._work,
             record,
             body,
             reason=self._reason(),
             is_posted=not (stays_draft or is_unanswered),
-            notes_import=replace(notes_import, has_unanswered_edits=is_unanswered),
+            notes_import=replace(
+                notes_import,
+                has_unanswered_edits=is_unanswered,
+                is_edit=draft.is_edit,
+                resolved=resolved,
+            ),
         )
         return Published(is_posted, is_unanswered)
+
+    def _as_typed(self, record: MinutesSource) -> MinutesSource:
+        """Return the record as if a typed text were its latest version."""
+        typed = self._draft.correction
+        if typed is None or typed.takes_in is None:
+            return record
+        version = MinutesVersion(
+            revision=typed.revision, body=typed.body, sha256="", takes_in=typed.takes_in
+        )
+        return replace(record, versions=(*record.versions, version))
 
     def _generate(self, record: MinutesSource) -> str:
         return self._compose(replace(record, versions=()), "")
@@ -80,19 +98,19 @@ class NewVersion:
     def _composed(self, record: MinutesSource) -> str:
         draft = self._draft
         done = (a for a in record.read_out if a.action.number not in draft.contradicted)
-        record = replace(record, read_out=tuple(done))
+        record = replace(self._as_typed(record), read_out=tuple(done))
         body = tidy_body(self._compose(record, printed_notes(draft)))
-        if draft.merged:
+        if draft.correction and draft.text:
             return body
         if draft.text or record.newest is None:
             return self._with_unsaved_marks(body)
         written = record.newest.body
         is_generated = edits.attendance_of(written) == edits.attendance_of(self._before)
-        if draft.edit_of and not (draft.has_edited_attendance and is_generated):
+        if draft.is_edit and not (draft.has_edited_attendance and is_generated):
             body = edits.with_attendance_of(body, written)
         return self._with_changed_records(record, body)
 
-    def _merged(self, previewed: str, composed: str) -> str:
+    def _with_edits(self, previewed: str, composed: str) -> str:
         body = edits.with_records_of(previewed, composed, edited=previewed)
         body = edits.with_new_attendance(body, before=self._before, after=composed)
         return self._with_unsaved_marks(body)
@@ -133,7 +151,9 @@ class NewVersion:
         return body
 
     def _reason(self) -> str:
-        if self._draft.edit_of:
+        if self._draft.is_edit and self._draft.correction:
+            return self._draft.correction.reason
+        if self._draft.is_edit:
             return edits.BY_HAND if self._draft.is_by_hand else edits.AFTER_EDIT
         return f"{edits.FROM_NOTES}{self._draft.file_name or 'notes'}"
 

@@ -13,6 +13,7 @@ from dataclasses import dataclass, field
 from enum import IntEnum, auto
 from itertools import pairwise, takewhile
 
+from bot.compat.adapters.minutes_counterparts import Line, counterparts, read_lines
 from bot.domain.common import sentences
 from bot.domain.common.comparing.diff import changed_ranges
 from bot.domain.common.comparing.merging import (
@@ -20,7 +21,6 @@ from bot.domain.common.comparing.merging import (
     merge_order,
     merge_texts,
 )
-from bot.domain.minutes.counterparts import Line, counterparts, read_lines
 
 _WORD = re.compile(r"\w+")
 # A shorter sentence, such as "All agreed", may well be meant twice.

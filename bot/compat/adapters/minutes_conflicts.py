@@ -3,9 +3,9 @@
 from collections.abc import Callable, Iterator, Sequence
 from itertools import groupby
 
+from bot.compat.adapters.minutes_edits import MergedEdits
+from bot.compat.adapters.minutes_merging import LineChange
 from bot.domain.common import sentences
-from bot.domain.minutes.drafts import MergedEdits
-from bot.domain.minutes.merging import LineChange
 from templates.common.messages import Content, button, section
 from templates.common.text import truncate
 from templates.minutes.document import to_mrkdwn
