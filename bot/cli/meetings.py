@@ -323,6 +323,11 @@ def _questions(draft: NotesDraft) -> Iterator[str]:
             f"{count(questions, 'item')} may already be on the action list, and won't "
             "be saved. To decide, send the notes to Convenor in Slack."
         )
+    if unclear := sum(bool(item.questions) for item in draft.items):
+        yield (
+            f"What is unclear about {count(unclear, 'item')} won't be saved. To answer "
+            "the questions, send the notes to Convenor in Slack."
+        )
 
 
 def saved_summary(result: ImportedNotes) -> str:
@@ -399,5 +404,5 @@ def _line(preview: NotesPreview, item: NotesItem) -> str:
         details.append(preview_items.closure(item))
     mark = "x" if item.selected else " "
     suffix = "; ".join(filter(None, details))
-    line = f"  [{'?' if item.choices else mark}] {preview_items.title(item)}"
+    line = f"  [{'?' if item.is_asked else mark}] {preview_items.title(item)}"
     return f"{line} ({suffix})" if suffix else line

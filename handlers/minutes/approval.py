@@ -19,7 +19,7 @@ from bot.slack.canvases import CanvasLocation
 from bot.slack.router import Request, Router
 from handlers.group.buttons import group_button
 from handlers.group.names import plain_text, slack_names
-from handlers.minutes import editing, notes, rewordings
+from handlers.minutes import editing, notes, questions, rewordings
 from templates.common.messages import Post
 from templates.meetings.cards import TEMPLATE, MeetingButton
 from templates.minutes import blank, document, printing, requests
@@ -34,6 +34,7 @@ _MIN_NOTES_WORDS = 6
 def bind(on: Router) -> None:
     editing.bind(on)
     notes.bind(on)
+    questions.bind(on)
     rewordings.bind(on)
     on.listeners.paste_detectors.append(partial(_is_command_with_notes, on))
     on.action(TEMPLATE, handler=_send_template)
@@ -121,7 +122,7 @@ def _show(request: Request, name: str) -> None:
         return
     card = minutes_messages.card(
         record,
-        printing.printable(document.marked_text(record)),
+        printing.for_reading(record),
         sig_id=request.caller.sig.id,
         may_write=may_write,
         may_approve=Permission.APPROVE_MINUTES in permissions,

@@ -35,10 +35,16 @@ from handlers.group.buttons import group_button
 from handlers.group.names import plain_text, slack_names
 from templates.common import forms
 from templates.meetings.cards import MeetingButton
-from templates.minutes import document, notes, preview, requests
-from templates.minutes.buttons import MinutesButton
+from templates.minutes import (
+    document,
+    notes,
+    preview,
+    preview_list,
+    preview_parts,
+    requests,
+)
+from templates.minutes.buttons import DraftItemRef, MinutesButton
 from templates.minutes.notes import NotesState
-from templates.minutes.preview import DraftItemRef
 
 logger = logging.getLogger(__name__)
 
@@ -47,16 +53,14 @@ def bind(on: Router) -> None:
     on.content(ContentKind.NOTES, handler=_receive_file)
     on.action(requests.ADD, handler=_add)
     on.form(notes.FORM, on_submit=_submit_notes)
-    on.action(preview.TICK, handler=_save_checkboxes)
+    on.action(preview_parts.TICK, handler=_save_checkboxes)
     on.action(*preview.PAGES, notes.REVIEW, handler=_turn_page)
-    on.action(preview.OWNER, handler=_choose_owner)
-    on.action(preview.CORRECT, preview.NEW_ITEM, handler=_edit_item)
+    on.action(preview_list.CORRECT, preview_parts.NEW_ITEM, handler=_edit_item)
     on.options(notes.SENTENCE, handler=_find_sentence)
     on.form(notes.ITEM_FORM, on_submit=_submit_item)
     on.action(preview.MEETING, handler=_change_meeting)
     on.form(notes.MEETING_FORM, on_submit=_submit_meeting)
     on.action(preview.SAVE, handler=_save)
-    on.action(*preview.LINKS, handler=_choose_link)
     on.action(*preview.READINGS, handler=_choose_reading)
     on.action(*preview.RETIRED, handler=_reopen)
     on.action(preview.DISCARD, preview.KEEP, handler=_discard)
@@ -253,7 +257,7 @@ def _submit_notes(request: Request) -> AfterAck:
     return request.submission_job(work)
 
 
-def _draft_target(request: Request) -> tuple[Request, DraftItemRef]:
+def draft_target(request: Request) -> tuple[Request, DraftItemRef]:
     """Return the request scoped to the draft's group, and the item referred to."""
     action = request.args.body["actions"][0]
     ref = DraftItemRef.read(action.get("value") or action["block_id"])
@@ -261,45 +265,25 @@ def _draft_target(request: Request) -> tuple[Request, DraftItemRef]:
 
 
 def _save_checkboxes(request: Request) -> None:
-    _sync_checkboxes(*_draft_target(request))
+    sync_checkboxes(*draft_target(request))
 
 
-def _sync_checkboxes(request: Request, ref: DraftItemRef) -> NotesPreview:
+def sync_checkboxes(request: Request, ref: DraftItemRef) -> NotesPreview:
     """Save the state of the message's checkboxes and return the preview."""
     ticks = preview.read_checkboxes(request.args.body)
     return request.run(drafts.tick, token=ref.token, ticks=ticks)
 
 
 def _turn_page(request: Request) -> None:
-    request, ref = _draft_target(request)
+    request, ref = draft_target(request)
     request.reply(
-        preview.preview(_sync_checkboxes(request, ref), at=ref.item), instead=True
+        preview.preview(sync_checkboxes(request, ref), at=ref.item), instead=True
     )
-
-
-def _choose_owner(request: Request) -> None:
-    request, ref = _draft_target(request)
-    _sync_checkboxes(request, ref)
-    updated = request.run(
-        drafts.choose_owner, token=ref.token, index=ref.item, key=request.value
-    )
-    request.reply(preview.preview(updated, at=ref.item), instead=True)
-
-
-def _choose_link(request: Request) -> None:
-    number = request.value_as(preview.LinkButton).number or None
-    request, ref = _draft_target(request)
-    _sync_checkboxes(request, ref)
-    updated = request.run(
-        drafts.choose_link, token=ref.token, index=ref.item, number=number
-    )
-    questions = (i for i, item in enumerate(updated.draft.items) if item.choices)
-    request.reply(preview.preview(updated, at=next(questions, ref.item)), instead=True)
 
 
 def _choose_reading(request: Request) -> None:
-    request, ref = _draft_target(request)
-    current = _sync_checkboxes(request, ref)
+    request, ref = draft_target(request)
+    current = sync_checkboxes(request, ref)
     for reading in current.draft.readings[ref.item : ref.item + 1]:
         held = reading.meeting or (reading.day if reading.part is None else None)
         current = _read_again(request, current.draft, held, reading.part)
@@ -322,7 +306,8 @@ def _read_again(
     return result
 
 
-def _state(request: Request, ref: DraftItemRef) -> NotesState:
+def state_of(request: Request, ref: DraftItemRef) -> NotesState:
+    """Return the state of a modal that is opened from a preview."""
     url = str(request.args.body.get("response_url") or "")
     return NotesState(
         sig_id=ref.sig_id, token=ref.token, index=ref.item, response_url=url
@@ -330,13 +315,13 @@ def _state(request: Request, ref: DraftItemRef) -> NotesState:
 
 
 def _edit_item(request: Request) -> None:
-    request, ref = _draft_target(request)
-    current = _sync_checkboxes(request, ref)
-    if request.action_id == preview.CORRECT:
+    request, ref = draft_target(request)
+    current = sync_checkboxes(request, ref)
+    if request.action_id == preview_list.CORRECT:
         ref = ref._replace(item=request.number)
     owners = request.read(drafts.owner_choices, names=slack_names(request))
     links = request.read(drafts.link_choices, draft=current.draft, index=ref.item)
-    request.open_modal(notes.item_form(_state(request, ref), current, owners, links))
+    request.open_modal(notes.item_form(state_of(request, ref), current, owners, links))
 
 
 def _find_sentence(request: Request, query: str) -> SelectOptions:
@@ -354,13 +339,13 @@ def _submit_item(request: Request) -> AfterAck:
         values=request.inputs,
         names=slack_names(request) if request.inputs.get("sentence") else None,
     )
-    return partial(_redraw, request, state, updated)
+    return partial(redraw, request, state, updated)
 
 
 def _change_meeting(request: Request) -> None:
-    request, ref = _draft_target(request)
+    request, ref = draft_target(request)
     request.open_modal(
-        notes.meeting_form(_state(request, ref), _sync_checkboxes(request, ref))
+        notes.meeting_form(state_of(request, ref), sync_checkboxes(request, ref))
     )
 
 
@@ -371,12 +356,12 @@ def _submit_meeting(request: Request) -> AfterAck:
     )
 
     def reparse() -> None:
-        _redraw(request, state, _read_again(request, updated.draft, held))
+        redraw(request, state, _read_again(request, updated.draft, held))
 
-    return reparse if held else partial(_redraw, request, state, updated)
+    return reparse if held else partial(redraw, request, state, updated)
 
 
-def _redraw(request: Request, state: NotesState, notes_preview: NotesPreview) -> None:
+def redraw(request: Request, state: NotesState, notes_preview: NotesPreview) -> None:
     """Replace the preview that the modal was opened from, or send a new one."""
     original = request.with_payload(
         request.args.body | {"response_url": state.response_url}
@@ -396,13 +381,13 @@ def _refresh(request: Request, ref: DraftItemRef) -> NotesPreview | None:
 
 
 def _reopen(request: Request) -> None:
-    request, ref = _draft_target(request)
-    current = _refresh(request, ref) or _sync_checkboxes(request, ref)
+    request, ref = draft_target(request)
+    current = _refresh(request, ref) or sync_checkboxes(request, ref)
     request.reply(preview.preview(current), instead=True)
 
 
 def _save(request: Request) -> None:
-    request, ref = _draft_target(request)
+    request, ref = draft_target(request)
     ticks = preview.read_checkboxes(request.args.body)
     edited = _refresh(request, ref)
     if changed := edited or request.run(drafts.recheck, token=ref.token, ticks=ticks):
@@ -422,14 +407,14 @@ def _save(request: Request) -> None:
 
 
 def _discard(request: Request) -> None:
-    request, ref = _draft_target(request)
+    request, ref = draft_target(request)
     request.save(drafts.discard, token=ref.token)
     is_kept = request.action_id == preview.KEEP
     request.reply(notes.KEPT if is_kept else notes.DISCARDED, instead=True)
 
 
 def _forward(request: Request) -> None:
-    request, ref = _draft_target(request)
+    request, ref = draft_target(request)
     request.reply(
         notes.forward_confirmed(request.save(drafts.forward, token=ref.token)),
         instead=True,

@@ -6,6 +6,7 @@ from datetime import date, datetime
 from bot.domain.common.deadlines import local_deadline
 from bot.domain.common.places.countries import COUNTRIES
 from bot.domain.common.places.zones import zone_label
+from bot.domain.common.text import series as series  # noqa: PLC0414 - re-exported
 
 MONTHS = (
     *("January", "February", "March", "April", "May", "June", "July"),
@@ -73,11 +74,6 @@ def number(value: int) -> str:
 def spelled(value: int, one: str, many: str | None = None) -> str:
     """Return a number with its noun for running text: five practices."""
     return f"{number(value)} {one if value == 1 else many or one + 's'}"
-
-
-def series(words: list[str]) -> str:
-    """Join words as in a sentence: a, b and c."""
-    return f"{', '.join(words[:-1])} and {words[-1]}" if words[1:] else "".join(words)
 
 
 def first_of(names: Sequence[str], most: int) -> str:

@@ -1,5 +1,6 @@
 """The minutes template, and the messages that come with it."""
 
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from datetime import date
 
@@ -26,6 +27,11 @@ _EMPTY_ROWS = 4
 # Columns follow the average length of their cells, so the headers of those that start
 # out empty are padded by this many characters for each row.
 _WIDTHS = {"No.": 4, "Action": 45, "Who": 14, "Due": 14, "Status": 18, "Approved?": 15}
+_ITEM_KINDS = {
+    places.APPROVALS: AgendaKind.MINUTES_APPROVAL,
+    places.ACTIONS: AgendaKind.ACTION_REVIEW,
+    places.FINISHED: AgendaKind.ACTION_REVIEW,
+}
 _HOW = "Fill it in and send it back to me here, and I'll turn it into the minutes."
 
 
@@ -60,14 +66,22 @@ def _markdown(template: MinutesTemplate, *, padding: str) -> str:
         f"Date: {long_date(meeting.starts_local.date())}",
         f"*{places.introduction(template.prepared_at)}*",
     ]
+    items = dict(_items(meeting))
+    under_item = defaultdict[str, list[str]](list)
     for heading, columns, rows in _tables(template):
-        if rows:
-            parts.append(f"## {heading}")
-            if heading in places.HINTS:
-                parts.append(f"*{places.HINTS[heading]}*")
-            parts.append("\n".join(_table(columns, rows, padding)))
-    for index, heading in enumerate(_items(meeting)):
-        parts.append(f"## {heading}")
+        if not rows:
+            continue
+        table = [f"*{places.HINTS[heading]}*"] if heading in places.HINTS else []
+        table.append("\n".join(_table(columns, rows, padding)))
+        own = (
+            title for title, kind in items.items() if kind == _ITEM_KINDS.get(heading)
+        )
+        if title := next(own, None):
+            under_item[title] += table
+        else:
+            parts += [f"## {heading}", *table]
+    for index, title in enumerate(items):
+        parts += [f"## {title}", *under_item[title]]
         if not index:
             parts.append(f"*{places.OUTCOME_HINT}*")
         # The space after the label keeps what is typed there from being bold.
@@ -93,7 +107,11 @@ def _tables(
         [row.ref, full_text(row.action), row.owner, _day(row.action.due_on)]
         for row in template.actions
     ]
-    yield places.ACTIONS, places.ACTION_COLUMNS, actions + [[]] * _EMPTY_ROWS
+    yield (
+        places.ACTIONS,
+        (*places.ACTION_COLUMNS, places.COMMENT),
+        actions + [[]] * _EMPTY_ROWS,
+    )
     finished = [
         [f"{row.ref} “{row.action.title}”", row.owner, _day(row.action.done_on)]
         for row in template.finished
@@ -112,14 +130,15 @@ def _table(
         yield f"| {' | '.join(cells)} |"
 
 
-def _items(meeting: Meeting) -> Iterator[str]:
+def _items(meeting: Meeting) -> Iterator[tuple[str, str]]:
+    """Yield the heading and the kind of each agenda item."""
     items = (i for i in meeting.agenda if i.state is not AgendaState.WITHDRAWN)
     ordered = sorted(items, key=lambda i: (i.state is AgendaState.PROPOSED, i.position))
     for number, item in enumerate(ordered, start=1):
         state = places.PROPOSED if item.state is AgendaState.PROPOSED else ""
-        yield f"Item {number}: {markdown_inline(item.title)}{state}"
+        yield f"Item {number}: {markdown_inline(item.title)}{state}", item.kind or ""
     if all(item.kind != AgendaKind.AOB for item in ordered):
-        yield places.OTHER_BUSINESS
+        yield places.OTHER_BUSINESS, AgendaKind.AOB
 
 
 def _day(day: date | None) -> str:

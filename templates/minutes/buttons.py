@@ -1,6 +1,8 @@
 """The values of buttons that several views of the minutes show."""
 
-from templates.common.button_values import ButtonValue
+from typing import NamedTuple
+
+from templates.common.button_values import ButtonValue, read_number, split
 
 
 class OpenMinutesButton(ButtonValue, template="{number}[:{sig_id}][:...]"):
@@ -37,3 +39,38 @@ class CorrectButton(ButtonValue, template="{sig_id}:{number}:{answer_id}"):
     sig_id: int
     number: int
     answer_id: int
+
+
+class DraftItemRef(NamedTuple):
+    """Identifies the draft and item that a Slack element belongs to."""
+
+    sig_id: int
+    token: str
+    item: int = 0
+
+    @classmethod
+    def read(cls, value: str) -> "DraftItemRef":
+        """Parse a button value or block id."""
+        sig_id, token, item = split(value, 3, ignore_rest=True)
+        return cls(read_number(sig_id), token, read_number(item))
+
+    def __str__(self) -> str:
+        return f"{self.sig_id}:{self.token}:{self.item}"
+
+
+class LinkButton(ButtonValue, template="{sig_id}:{token}:{item}:{number}"):
+    """An answer to which action an item is; 0 stands for none of them."""
+
+    sig_id: int
+    token: str
+    item: int
+    number: int
+
+
+class AnswerButton(ButtonValue, template="{sig_id}:{token}:{item}:{question}"):
+    """The question that a button answers; its action id is the answer."""
+
+    sig_id: int
+    token: str
+    item: int
+    question: str

@@ -320,6 +320,13 @@ def versions(record: MinutesSource) -> Post:
     return Post.of(f"*Versions of the minutes of {meeting.ref}*", content)
 
 
+def saved(record: MinutesSource) -> Post:
+    """Confirm a saved version and suggest the next step."""
+    ref = record.meeting.ref
+    text = f"Saved as version {record.revision} of the minutes of {ref}."
+    return _with_next_step(record, text)
+
+
 def restored(record: MinutesSource) -> Post:
     """Confirm that an earlier version has been restored."""
     ref = record.meeting.ref

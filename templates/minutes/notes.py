@@ -1,15 +1,16 @@
 """Modals and short messages for importing meeting notes."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from itertools import islice
 from typing import Annotated, Any
 
-from slack_sdk.models.blocks import InputBlock, RichTextInputElement
+from slack_sdk.models.blocks import ButtonElement, InputBlock, RichTextInputElement
 from slack_sdk.models.views import View
 
-from bot.domain.meetings import Meeting
+from bot.domain.meetings import Meeting, MeetingStatus, MinutesStatus
 from bot.domain.minutes.drafts import (
+    LEFT_OUT,
     MAX_DECISION,
     NEW_RECORD,
     ImportedNotes,
@@ -17,6 +18,7 @@ from bot.domain.minutes.drafts import (
     NotesItemKind,
     NotesPreview,
 )
+from bot.domain.minutes.edits import is_from_notes
 from templates.actions.formatting import ASSIGN, ActionButton
 from templates.common import forms, requirements
 from templates.common.forms import ModalState, StateKey
@@ -26,11 +28,12 @@ from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, long_date, series
 from templates.meetings.formatting import bold_title
 from templates.minutes import requests
-from templates.minutes.buttons import UndoMinutesButton
+from templates.minutes.buttons import DraftItemRef, UndoMinutesButton
 from templates.minutes.live import minutes_button
+from templates.minutes.messages import circulate_button
 from templates.minutes.moves import move_buttons
-from templates.minutes.preview import DraftItemRef
 from templates.minutes.preview_items import approval_outcome
+from templates.minutes.questions import left_out
 from templates.minutes.withdrawals import UNDO_NOTES
 
 FORM = "notes_form"
@@ -39,7 +42,9 @@ MEETING_FORM = "notes_meeting_form"
 SENTENCE = "notes_sentence"
 FORWARD = "notes_forward"
 REVIEW = "notes_review"
-DISCARDED = paragraph("The notes have been discarded. Nothing was saved.")
+FINISH = "notes_finish"
+CLUSTERS_FORM = "notes_clusters"
+DISCARDED = paragraph("That has been discarded. Nothing was saved.")
 KEPT = paragraph("The decisions and actions haven't been changed.")
 IN_MESSAGES = paragraph(
     "I've sent you a preview. You'll find it in the *Messages* tab."
@@ -110,6 +115,8 @@ def item_form(
         NotesItemKind.ACTION.value: "Action",
         NotesItemKind.DECISION.value: "Decision",
     }
+    if not is_new:
+        kinds[LEFT_OUT] = "Neither: leave it in the text only"
     owner_hint = f"The notes say “{item.written[:200]}”." if item.written else None
     due_hint = (
         "Leave empty to use the date of the next meeting."
@@ -152,6 +159,19 @@ def item_form(
     )
 
 
+def clusters_form(state: NotesState, preview: NotesPreview) -> View:
+    """Ask which clusters have finished an action."""
+    items = preview.draft.items[state.index : state.index + 1]
+    quotes = (f"{mrkdwn(item.outcome.text)}: “{mrkdwn(item.remark)}”" for item in items)
+    clusters = {key: preview.names.get(key, key) for key in preview.clusters}
+    field = forms.multi_select(
+        "clusters", "Who has finished?", clusters, (), required=True
+    )
+    return forms.modal(
+        CLUSTERS_FORM, state, quotes, field, title="Done for some", submit="Done"
+    )
+
+
 def _sentence_menu() -> InputBlock:
     return forms.external_select(
         "sentence",
@@ -165,9 +185,14 @@ def _sentence_menu() -> InputBlock:
 
 def sentence_options(sentences: Iterable[str], query: str) -> list[dict[str, Any]]:
     """Return the first sentences that have all the words of a query."""
+    return matching_options({str(at): text for at, text in enumerate(sentences)}, query)
+
+
+def matching_options(labels: Mapping[str, str], query: str) -> list[dict[str, Any]]:
+    """Return the first options whose labels have all the words of a query."""
     options = (
-        option(str(index), text).to_dict()
-        for index, text in enumerate(sentences)
+        option(value, text).to_dict()
+        for value, text in labels.items()
         if all(word in text.casefold() for word in query.casefold().split())
     )
     return list(islice(options, _MAX_SENTENCES))
@@ -234,7 +259,7 @@ def saved(result: ImportedNotes) -> Post:
         text = f"The minutes of {bold_title(meeting)} have been saved, but not posted"
     elif not result.is_posted:
         text = f"The minutes of {bold_title(meeting)} are already up to date"
-        if changes:
+        if changes or meeting.minutes_status is MinutesStatus.DRAFT:
             text = f"The draft minutes of {bold_title(meeting)} have been saved"
     text += f": {changes}." if changes else "."
     unowned = [a.action for a in result.record.actions if a.action.needs_owner]
@@ -250,25 +275,43 @@ def saved(result: ImportedNotes) -> Post:
         for a in unowned[:_MAX_UNOWNED]
     )
     text += _remarks(result)
-    return Post.of(text, rows, read, undo, move_buttons(result.sig_id, result.record))
+    return Post.of(
+        text,
+        left_out(result),
+        rows,
+        _next_steps(result, version),
+        read,
+        undo,
+        move_buttons(result.sig_id, result.record),
+    )
+
+
+def _next_steps(
+    result: ImportedNotes, version: UndoMinutesButton
+) -> Iterator[ButtonElement]:
+    record = result.record
+    if result.unanswered and record.newest and is_from_notes(record.newest):
+        yield button("Answer the questions", FINISH, version, style="primary")
+    is_draft = record.meeting.minutes_status is MinutesStatus.DRAFT
+    if (
+        is_draft
+        and record.meeting.status is MeetingStatus.HELD
+        and not result.is_held_back
+    ):
+        yield circulate_button(record)
 
 
 def _remarks(result: ImportedNotes) -> str:
     text = ""
     if result.replaced_edits:
-        passages = count(result.replaced_edits, "passage")
+        edits = count(result.replaced_edits, "edit")
         text += (
-            f"\n:warning: The notes replaced {passages} that had been edited. The "
-            "earlier text is under *Versions*."
+            f"\n:warning: I haven't carried over {edits}. "
+            "The earlier text is under *Versions*."
         )
     for approval in result.approvals[:_MAX_UNOWNED]:
         sign = ":warning: " if approval.obstacle else ""
         text += f"\n{sign}{mrkdwn(approval_outcome(approval))}"
-    if result.unanswered:
-        text += (
-            f"\n:warning: I've left out {count(result.unanswered, 'item')} that I had "
-            "asked about. To answer, select *Undo* or send the notes again."
-        )
     return text
 
 

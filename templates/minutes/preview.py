@@ -1,28 +1,21 @@
 """The preview of parsed notes: the meeting, attendance and items to confirm."""
 
 from collections.abc import Iterator, Mapping
-from functools import partial
-from typing import Any, NamedTuple
+from typing import Any
 
 from slack_sdk.models.blocks import (
-    ActionsBlock,
     ButtonElement,
-    CheckboxesElement,
-    StaticSelectElement,
 )
 
 from bot.domain.meetings import MinutesStatus
 from bot.domain.minutes.drafts import (
-    FIRST_APPROVAL,
     OWN_DOWNLOAD,
     NotesDraft,
-    NotesItem,
     NotesItemKind,
     NotesPreview,
 )
 from bot.domain.minutes.notes import TextKind
 from bot.domain.minutes.notes.motions import is_motion
-from templates.common.button_values import ButtonValue, read_number, split
 from templates.common.forms import note
 from templates.common.messages import (
     Confirm,
@@ -33,19 +26,17 @@ from templates.common.messages import (
     section,
     truncate_list,
 )
-from templates.common.options import option
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, long_date, series
 from templates.meetings.formatting import bold_title
-from templates.minutes import preview_items
+from templates.minutes import preview_items, preview_list
+from templates.minutes.buttons import CorrectButton, DraftItemRef
 from templates.minutes.changes import differences, not_carried_over
 from templates.minutes.live import minutes_button
+from templates.minutes.messages import ANSWER
+from templates.minutes.preview_parts import TICK, item_ref
 
 SAVE = "notes_save"
-TICK = "notes_tick"
-OWNER = "notes_owner"
-CORRECT = "notes_correct"
-NEW_ITEM = "notes_new_item"
 MEETING = "notes_meeting"
 PAGES = ("notes_previous", "notes_next")
 DISCARD = "notes_discard"
@@ -62,19 +53,11 @@ RETIRED = (
     "notes_finish_review",
     "notes_earlier_changes",
 )
-LINKS = ("notes_link_none", "notes_link_1", "notes_link_2")
 READINGS = tuple(f"notes_reading_{number}" for number in range(5))
-# With these limits the fullest page stays below Slack's 13,000 characters.
-PAGE_SIZE = 12
-_SHORT_PAGE_SIZE = 7
 _MAX_NAMES = 450
 _MAX_OWNERS = 100
-_MAX_LABEL = 45
-_MAX_CANDIDATES = 5
 _MAX_QUOTE = 160
 _MAX_QUOTES = 15
-_MAX_APPROVALS = 10
-_MAY_NOT_APPROVE = "Only the chair and the secretariat can record this approval."
 _MAX_REPLIES = 2
 _CLOSURES = {NotesItemKind.DONE, NotesItemKind.CANCEL}
 _SOURCES = {
@@ -92,84 +75,73 @@ _DISCARD = Confirm(
 )
 
 
-class DraftItemRef(NamedTuple):
-    """Identifies the draft and item that a Slack element belongs to."""
-
-    sig_id: int
-    token: str
-    item: int = 0
-
-    @classmethod
-    def read(cls, value: str) -> "DraftItemRef":
-        """Parse a button value or block id."""
-        sig_id, token, item = split(value, 3, ignore_rest=True)
-        return cls(read_number(sig_id), token, read_number(item))
-
-    def __str__(self) -> str:
-        return f"{self.sig_id}:{self.token}:{self.item}"
-
-
-class LinkButton(ButtonValue, template="{sig_id}:{token}:{item}:{number}"):
-    """An answer to which action an item is; 0 stands for none of them."""
-
-    sig_id: int
-    token: str
-    item: int
-    number: int
+_DISCARD_TEXT = _DISCARD._replace(title="Discard these changes?")
 
 
 def preview(view: NotesPreview, *, at: int = 0) -> Post:
     """Show what saving would do; ``at`` is the index of an item on the page to show."""
     draft = view.draft
-    size = _page_size(view)
-    start = max(0, min(at, len(draft.items) - 1)) // size * size
-    subject = "attendance" if draft.is_attendance_only else "minutes"
-    head = f"*Check the {subject}.* Nothing has been saved yet."
-    change = button("Change", MEETING, _item_ref(view, start))
-    discard = button("Discard", DISCARD, _item_ref(view, 0), confirm=_DISCARD)
+    change = button("Change", MEETING, item_ref(view, 0))
     if draft.must_choose:
-        return Post.of(head, section(_question(view), change), _readings(view), discard)
+        discard = button("Discard", DISCARD, item_ref(view, 0), confirm=_DISCARD)
+        return Post.of(
+            _head(draft), section(_question(view), change), _readings(view), discard
+        )
     if draft.is_download and draft.meeting:
         return Post.of(
             OWN_DOWNLOAD.format(number=draft.meeting),
             section("If this file is for another meeting, select *Change*.", change),
             minutes_button(draft.meeting, view.sig_id),
         )
+    meeting = "\n".join(_meeting(view))
+    warnings = "\n".join(f":warning: {warning}" for warning in _warnings(view))
+    quotes = (
+        _unread(draft),
+        not_carried_over(draft.correction),
+        differences(draft.changes),
+    )
+    pages = preview_list.pages_of(view, sum(map(len, (meeting, warnings, *quotes))))
+    page = next((each for each in pages if at < each.stop), pages[-1])
+    return Post.of(
+        _head(draft),
+        preview_list.asked(view, page),
+        None if draft.is_edit else section(meeting, change),
+        "\n".join(_attendance(view)) if draft.has_edited_attendance else None,
+        (_question(view), _readings(view)) if draft.readings else None,
+        warnings,
+        None if page.start else quotes,
+        preview_list.changes(view, page),
+        note(" ".join(_remarks(view, page)).strip()),
+        preview_list.item_controls(view, page),
+        _buttons(view, page),
+    )
+
+
+def _head(draft: NotesDraft) -> str:
     if draft.is_by_hand:
-        head = (
+        return (
             f"*Decisions and actions of M-{draft.meeting}.* Select *Edit an item* to "
             "correct or cancel one, then *Save changes*."
         )
-    elif draft.is_edit:
-        head = (
-            f"*Check the changes.* The latest text of M-{draft.meeting} affects "
-            "these records. Untick any decision or action that should stay as it is. "
-            "Until you save, the minutes can't be circulated or approved."
+    if draft.is_edit and draft.correction:
+        return f"*Check the changes to M-{draft.meeting}.* Nothing has been saved yet."
+    if draft.is_edit:
+        return (
+            f"*Check the changes.* The latest text of M-{draft.meeting} affects these "
+            "records. Save them before you circulate or approve it."
         )
-    return Post.of(
-        head,
-        None if draft.is_edit else section("\n".join(_meeting(view)), change),
-        "\n".join(_attendance(view)) if draft.has_edited_attendance else None,
-        (_question(view), _readings(view)) if draft.readings else None,
-        "\n".join(f":warning: {warning}" for warning in _warnings(view)),
-        None
-        if start
-        else (
-            differences(draft.changes),
-            not_carried_over(draft.correction),
-            _unread(draft),
-            _approvals(view),
-        ),
-        _items(view, start),
-        note(" ".join(_remarks(view, start))),
-        _corrections(view, start),
-        _buttons(view, start),
-    )
+    subject = "attendance" if draft.is_attendance_only else "minutes"
+    return f"*Check the {subject}.* Nothing has been saved yet."
 
 
 def _question(view: NotesPreview) -> str:
     """Ask which meeting, or which part of a running document, is meant."""
     draft = view.draft
+    if not (draft.document or draft.stated_on or draft.stated_meeting):
+        return (
+            "*Which meeting are these notes for?* They have no date, and "
+            f"M-{draft.meeting} on {long_date(draft.held_on)} already has minutes."
+        )
     if not draft.document:
         return (
             "*Which meeting are these notes for?* Their heading points to "
@@ -194,6 +166,8 @@ def _readings(view: NotesPreview) -> Content:
         label = long_date(reading.day)
         if reading.part == 0:
             label = "Whole document"
+        elif reading.part is None and reading.meeting is None:
+            label = f"A new meeting on {label}"
         elif reading.part is None:
             is_dated = reading.meeting == draft.meeting
             label = f"M-{reading.meeting}, {'as a correction' if is_dated else label}"
@@ -201,7 +175,7 @@ def _readings(view: NotesPreview) -> Content:
             label += f" (part {days[: index + 1].count(reading.day)})"
         elif reading.day == draft.stated_on and not draft.must_choose:
             continue
-        buttons.append(button(label, READINGS[index], _item_ref(view, index)))
+        buttons.append(button(label, READINGS[index], item_ref(view, index)))
     return row(*buttons)
 
 
@@ -214,34 +188,6 @@ def read_checkboxes(body: Mapping[str, Any]) -> dict[int, bool]:
         DraftItemRef.read(block).item: bool(state.get("selected_options"))
         for block, state in states.items()
     }
-
-
-def _page_size(view: NotesPreview) -> int:
-    """Return fewer items per page if there are changes or emails to show with them."""
-    draft = view.draft
-    has_changes = any(
-        i.changed_fields or i.kept_fields or i.remark or i.adopts or i.warning
-        for i in draft.items
-    )
-    has_warnings = (
-        draft.replies
-        or draft.omissions
-        or draft.readings
-        or any(_status_warnings(draft))
-    )
-    size = _SHORT_PAGE_SIZE if has_changes or has_warnings else PAGE_SIZE
-    # An item takes the room of two approvals, or of three quotations.
-    approvals = min(len(draft.approvals), _MAX_APPROVALS)
-    return max(1, size - approvals // 2 - min(len(draft.unread), _MAX_QUOTES) // 3)
-
-
-def _item_ref(view: NotesPreview, index: int) -> DraftItemRef:
-    return DraftItemRef(view.sig_id, view.draft.token, index)
-
-
-def _block_id(view: NotesPreview, index: int, role: str) -> str:
-    """Return a block id that changes with each edit, as Slack caches state by id."""
-    return f"{_item_ref(view, index)}:{view.draft.revision}:{role}"
 
 
 def _meeting(view: NotesPreview) -> Iterator[str]:
@@ -330,11 +276,6 @@ def _warnings(view: NotesPreview) -> Iterator[str]:
 
 def _status_warnings(draft: NotesDraft) -> Iterator[str]:
     """Yield what the user must know about items that may be on other pages."""
-    if questions := sum(bool(item.choices) for item in draft.items):
-        yield (
-            f"I have a question about {count(questions, 'item')}. Any that you don't "
-            "answer will be left out of the action list."
-        )
     omitted = sorted(n for item in draft.items if item.is_omitted for n in item.numbers)
     if omitted and not draft.is_edit:
         yield (
@@ -353,39 +294,27 @@ def _status_warnings(draft: NotesDraft) -> Iterator[str]:
     if left_open := [number for item in draft.items for number in item.left_open]:
         listed = preview_items.action_refs(left_open)
         yield f"Closed in these notes, but staying open: {listed}."
-    unread = [str(n) for n, item in enumerate(draft.items, start=1) if item.is_unread]
-    if unread:
-        label = "items" if unread[1:] else "item"
-        listed = truncate(series(unread), _MAX_LABEL)
+    if unread := sum(item.is_unread and not item.is_asked for item in draft.items):
         yield (
-            f"Please check the status or date of {label} {listed}, which I couldn't "
-            "fully read. Use *Edit an item* to close or postpone an action."
+            f"Please check the status or date of {count(unread, 'item')}, which I "
+            "couldn't fully read. Use *Edit an item* to close or postpone an action."
         )
 
 
-def _remarks(view: NotesPreview, start: int) -> Iterator[str]:
+def _remarks(view: NotesPreview, page: range) -> Iterator[str]:
     draft = view.draft
     if draft.is_attendance_only:
         yield _SOURCES[draft.kind]
         return
-    if len(draft.items) > _page_size(view):
-        last = min(start + _page_size(view), len(draft.items))
-        yield f"Showing items {start + 1} to {last} of {len(draft.items)}."
-        unseen = draft.items[:start] + draft.items[last:]
+    yield preview_list.unchanged(view)
+    if unseen := draft.items[: page.start] + draft.items[page.stop :]:
+        yield f"Showing items {page.start + 1} to {page.stop} of {len(draft.items)}."
         if closing := sum(i.selected and i.kind in _CLOSURES for i in unseen):
             yield f"*Saving will also close {count(closing, 'action')} on other pages.*"
     if draft.has_old_table:
-        yield (
-            "One table only repeats earlier minutes, so I've skipped its rows. It will "
-            "still be printed."
-        )
+        yield "One table only repeats earlier minutes, so I've skipped its rows."
     if not (draft.items or draft.is_edit):
         yield "I found no decisions or actions. You can add them below."
-    elif not (draft.is_by_hand or all(item.selected for item in draft.items)):
-        yield (
-            "Only ticked items will be saved. I've left the ones I'm unsure about "
-            "unticked."
-        )
     decisions = (i for i in draft.items if i.kind is NotesItemKind.DECISION)
     if any(item.selected and is_motion(item.text) for item in decisions):
         yield "Decisions may be printed in the white paper, so edit out any names."
@@ -397,121 +326,26 @@ def _remarks(view: NotesPreview, start: int) -> Iterator[str]:
 def _closing_remark(draft: NotesDraft) -> str:
     if draft.is_by_hand:
         return (
-            "Only ticked items will be saved. The notes keep an action's words, marked "
-            "as corrected; to change those too, use *Edit* instead. To reword a vote "
-            "or a chair's decision, open it with `/decision list`."
+            "Only ticked items will be saved. To change the text too, use *Correct* "
+            "instead. To reword a vote or a chair's decision, use `/decision list`."
         )
     if draft.is_edit:
-        return (
-            "The text has been saved. Select *Save changes* before you circulate or "
-            "approve it; minutes that have been posted are then posted again."
-        )
-    return (
-        "The minutes will include the full text, without any email headers. They also "
-        "list the agenda and the actions finished since the last meeting."
-    )
+        return "Minutes that have been posted will be posted again."
+    return "The minutes will include your full text."
 
 
 def _unread(draft: NotesDraft) -> str:
-    if not draft.unread:
+    asked = {each.entry for each in draft.unclear}
+    unread = (each.replace(" | ", " · ") for each in draft.unread if each not in asked)
+    quotes = [f"> {truncate(mrkdwn(each), _MAX_QUOTE)}" for each in unread]
+    if not quotes:
         return ""
-    quotes = [f"> {truncate(mrkdwn(each), _MAX_QUOTE)}" for each in draft.unread]
     lead = ":warning: *I couldn't read these entries* in full. They stay in the text:"
     return "\n".join([lead, *truncate_list(quotes, _MAX_QUOTES, "…and {} more.")])
 
 
-def _approvals(view: NotesPreview) -> Iterator[Content]:
-    approvals = view.draft.approvals
-    for index, each in enumerate(approvals[:_MAX_APPROVALS], start=FIRST_APPROVAL):
-        noun = "Minutes of" if each.is_minutes else "Recommendation"
-        text = f"*{noun} {each.ref}* {truncate(mrkdwn(each.title), _MAX_OWNERS)}"
-        obstacle = each.obstacle or ("" if view.may_approve else _MAY_NOT_APPROVE)
-        if obstacle:
-            yield f"{text}\n:warning: {obstacle}"
-        else:
-            text = "\n".join([text, *preview_items.approval_notes(view, each)])
-            box = _tick(preview_items.approval_label(each), is_on=each.selected)
-            yield section(text, box, block_id=_block_id(view, index, "approval"))
-    if rest := [each.ref for each in approvals[_MAX_APPROVALS:] if each.selected]:
-        listed = truncate(series(rest), _MAX_NAMES)
-        yield f"Saving will also record the outcome for {listed}."
-
-
-def _items(view: NotesPreview, start: int) -> Iterator[Content]:
-    previous = ""
-    for index, item in _page(view, start):
-        title = preview_items.heading(item)
-        if view.draft.is_edit and not item.is_editable:
-            title = "Saved by mistake?" if view.draft.is_by_hand else "Changes to undo"
-        heading = "" if title == previous else f"*{title}*\n"
-        previous = title
-        text = f"{heading}*{index + 1}.* " + "\n".join(preview_items.lines(view, item))
-        yield section(text, _checkbox(item), block_id=_block_id(view, index, "item"))
-        if item.choices:
-            yield row(*_answers(view, index, item))
-        elif item.candidates and not item.is_done:
-            menu = _menu(
-                OWNER,
-                "Select the owner",
-                dict([*item.candidates.items()][:_MAX_CANDIDATES]),
-            )
-            yield ActionsBlock(
-                block_id=_block_id(view, index, "owner"), elements=[menu]
-            )
-
-
-def _checkbox(item: NotesItem) -> CheckboxesElement | None:
-    if item.choices or (item.kind is NotesItemKind.CLOSED and not item.numbers):
-        return None
-    return _tick(preview_items.tick_label(item), is_on=item.selected)
-
-
-def _tick(label: str, *, is_on: bool) -> CheckboxesElement:
-    checkbox = option("on", label)
-    return CheckboxesElement(
-        action_id=TICK,
-        options=[checkbox],
-        initial_options=[checkbox] if is_on else None,
-    )
-
-
-def _answers(
-    view: NotesPreview, index: int, item: NotesItem
-) -> Iterator[ButtonElement]:
-    value = partial(LinkButton, sig_id=view.sig_id, token=view.draft.token, item=index)
-    for action_id, number in zip(LINKS[1:], item.choices, strict=False):
-        yield button(f"Same as A-{number}", action_id, value(number=number))
-    label = "Not on the list" if item.is_done or not item.text else "New action"
-    yield button(label, LINKS[0], value(number=0))
-
-
-def _page(view: NotesPreview, start: int) -> list[tuple[int, NotesItem]]:
-    return list(enumerate(view.draft.items))[start : start + _page_size(view)]
-
-
-def _corrections(view: NotesPreview, start: int) -> Content:
-    if view.draft.is_attendance_only:
-        return None
-    choices = {
-        str(index): f"{index + 1}. {preview_items.title(item)}"
-        for index, item in _page(view, start)
-        if item.is_editable
-    }
-    add = button("Add an item", NEW_ITEM, _item_ref(view, len(view.draft.items)))
-    menus = [_menu(CORRECT, "Edit an item", choices)] if choices else []
-    return ActionsBlock(
-        block_id=_block_id(view, start, "correct"), elements=[*menus, add]
-    )
-
-
-def _menu(
-    action_id: str, label: str, choices: Mapping[str, str]
-) -> StaticSelectElement:
-    options = [option(key, truncate(text, _MAX_LABEL)) for key, text in choices.items()]
-    return StaticSelectElement(action_id=action_id, placeholder=label, options=options)
-
-
-def _buttons(view: NotesPreview, start: int) -> Iterator[ButtonElement]:
+def _buttons(view: NotesPreview, page: range) -> Iterator[ButtonElement]:
+    start = page.start
     draft = view.draft
     if not view.is_locked:
         label = (
@@ -519,13 +353,20 @@ def _buttons(view: NotesPreview, start: int) -> Iterator[ButtonElement]:
         )
         if draft.is_edit:
             label = "Save changes"
-        yield button(label, SAVE, _item_ref(view, start), style="primary")
-    size = _page_size(view)
+        yield button(label, SAVE, item_ref(view, start), style="primary")
     if start:
-        yield button("Previous", PAGES[0], _item_ref(view, start - size))
-    if start + size < len(draft.items):
-        yield button("Next", PAGES[1], _item_ref(view, start + size))
-    if not (draft.text or draft.is_attendance_only):  # the text is saved already
-        yield button("Not now", KEEP, _item_ref(view, start))
+        yield button("Previous", PAGES[0], item_ref(view, start - 1))
+    if page.stop < len(draft.items):
+        yield button("Next", PAGES[1], item_ref(view, page.stop))
+    if draft.is_edit and draft.correction:
+        minutes = CorrectButton(
+            sig_id=view.sig_id,
+            number=draft.meeting or 0,
+            answer_id=max(filter(draft.resolves.get, draft.resolves), default=0),
+        )
+        yield button("Back to the text", ANSWER, minutes)
+        yield button("Discard", DISCARD, item_ref(view, start), confirm=_DISCARD_TEXT)
+    elif not (draft.text or draft.is_attendance_only):  # the text is saved already
+        yield button("Not now", KEEP, item_ref(view, start))
     else:
-        yield button("Discard", DISCARD, _item_ref(view, start), confirm=_DISCARD)
+        yield button("Discard", DISCARD, item_ref(view, start), confirm=_DISCARD)

@@ -86,10 +86,11 @@ def lines(view: NotesPreview, item: NotesItem) -> Iterator[str]:
     """Yield an item's wording, its owner and date, and the effects of saving it."""
     is_theirs = item.row and item.row not in {title(item), format_numbers(item.numbers)}
     row = f" (your no. {item.row})" if is_theirs else ""
-    yield truncate(mrkdwn(title(item) + row), _MAX_TEXT)
+    parts = [truncate(mrkdwn(title(item) + row), _MAX_TEXT)]
     if item.kind in {NotesItemKind.ACTION, NotesItemKind.REOPEN}:
-        yield f"{_owner(view, item)} · {_due(view, item)}"
-    if item.remark:
+        parts += [_owner(view, item), _due(view, item)]
+    yield " · ".join(parts)
+    if item.remark and not item.entry:
         yield f"Status in the notes: “{truncate(mrkdwn(item.remark), _MAX_OLD_TEXT)}”"
     elif item.choices and item.is_done:
         yield f"Status in the notes: {item.stated_status}"
@@ -171,13 +172,13 @@ def _changes(view: NotesPreview, item: NotesItem) -> Iterator[str]:
         )
         yield f":pencil2: Changes the {series([*changes])}."
     if item.is_conflict and not (item.selected or item.warning):
-        yield ":warning: This may undo a later correction, so I've left it unticked."
+        yield ":warning: This may undo a later correction."
     if item.with_own_date:
         yield f"_Another due date applies to {action_refs(item.with_own_date)}._"
     if item.kept_fields and not view.draft.is_by_hand:
         labels = series([_FIELD_LABELS[name] for name in item.kept_fields])
         yield f"_Keeps the saved {labels}, not what the notes say._"
-    if item.due_text.strip("-\u2013 ") and not item.due:
+    if item.due_text.strip("-\u2013 ") and not (item.due or item.entry):
         written = truncate(mrkdwn(item.due_text), _MAX_LABEL)
         yield f"_I couldn't read “{written}” as a date._"
 
@@ -238,7 +239,7 @@ def approval_notes(view: NotesPreview, approval: Approval) -> Iterator[str]:
     if is_stated and not approval.selected:
         yield ":warning: A decision below says that it's adopted."
     if not (approval.is_minutes or is_stated):
-        yield "Its adoption is recorded as a decision, so untick any that repeats it."
+        yield "Its adoption is recorded as a decision."
 
 
 def approval_label(approval: Approval) -> str:

@@ -3,44 +3,43 @@
 import html
 import json
 import re
+from collections.abc import Sequence
 from contextlib import suppress
-from datetime import date
+from functools import reduce
 
+from bot.domain.actions.numbers import format_numbers
 from bot.domain.common.errors import UnavailableError
-from bot.domain.group.owners import means_everyone
 from bot.domain.meetings import Meeting
-from bot.domain.minutes import MinutesSource
+from bot.domain.minutes import MinutesSource, lists
 from bot.domain.minutes.documents import GroupDesign
 from bot.domain.minutes.edits import marked_records, notes_section
 from bot.domain.minutes.lists import Entry, read_entries
-from bot.domain.minutes.models import NO_OWNER
-from bot.domain.minutes.notes.actions import read_due
+from bot.domain.minutes.models import ActionRow
 from bot.domain.minutes.notes.template import places
-from bot.domain.minutes.notes.vocabulary import DONE, mentions
+from bot.domain.minutes.text import join
 from bot.domain.recommendations.log_entries import AdoptionEntry
 from bot.domain.whitepaper.editions import PublicationKind
 from templates.common.files import OutgoingFile
 from templates.common.text import markdown_inline
 from templates.common.words import long_date
 from templates.minutes import document
+from templates.minutes.action_table import final_table, without_tables
 from templates.whitepaper.documents import pdf
 from templates.whitepaper.documents.pages import DESIGN
 from templates.whitepaper.documents.word_export import word
 
-_EMPTY_SECTION = re.compile(r"(?m)^## (?:Agenda|Decisions|Actions|Comp.+)\n+(?=## |\Z)")
-_EMPTY_ITEM = re.compile(r"(?m)^## Item \d.*$(?=\n+## |\Z)")
+_EMPTY_SECTION = re.compile(
+    r"(?m)^## (?:Agenda|Decisions|Actions|Comp.+|Later additions)\n+(?=## |\Z)"
+)
+# A heading that had nothing but a table of actions, unless it is an agenda item.
+_ONLY_REFERENCE = re.compile(
+    rf"(?m)^#+ (?!Item |\d).*\n\n\*{re.escape(places.SEE_ACTIONS)}\*\n*(?=#|\Z)"
+)
+_MARK = re.compile(r"\(recorded as (?=[AD]-\d)")
 _AGENDA = re.compile(r"(?m)^## Agenda\n\n((?:- .+\n)+)")
 _ATTENDANCE = re.compile(
     rf"(?s)\A### (?:{places.ATTENDANCE}|Present)\n\n(.*?)(?=\n### |\Z)"
 )
-_ACTIONS_HEADER = " | ".join(places.ACTION_COLUMNS)
-_ACTION_TABLE = re.compile(rf"{re.escape(_ACTIONS_HEADER)}.*(?:\n\|.*)+")
-_NEW_ROW = re.compile(
-    r"\|  \| (?P<text>[^|]+) \| (?P<who>[^|]*) "
-    r"\| (?P<due>[^|]*) \| (?P<status>[^|]*) \|"
-)
-# A saved date has its year, and can be read on any later day.
-_LATE_DAY = date(2100, 1, 1)
 _STRUCK = re.compile(r"&#126;&#126;(\S[^|\n]{0,2000}?)&#126;&#126;")
 _LINE_END = re.compile(r"(?m)\. (?=[A-Z])| \||\s*(?:<br ?/?>|\\)?$")
 
@@ -78,7 +77,7 @@ def _printed_text(record: MinutesSource, design: GroupDesign) -> str:
     state = places.UNAPPROVED
     if record.approval:
         state = f"Approved on {long_date(record.approval.approved_on)}"
-    text = printable(document.marked_text(record))
+    text = for_reading(record)
     return in_design(text, record.meeting, design, state)
 
 
@@ -104,13 +103,39 @@ def in_design(text: str, meeting: Meeting, design: GroupDesign, state: str = "")
     return f"---\n{lines}---\n\n" + "\n\n".join(parts)
 
 
+def for_reading(record: MinutesSource) -> str:
+    """Return minutes that end with one table of actions, and the next meeting's day."""
+    body = document.marked_text(record)
+    if record.action_table is None or lists.is_rewritten(body):
+        return printable(body)
+    text, typed = without_tables(_without_action_lists(body))
+    if notes := notes_section(text):
+        head, _, tail = text.rpartition(notes)
+        text = head + reduce(_with_action_number, record.action_table, notes) + tail
+    day = record.meeting.starts_local.date()
+    parts = [
+        _ONLY_REFERENCE.sub("", printable(text)),
+        final_table(record.action_table, typed, day),
+    ]
+    if record.next_meeting:
+        parts.append(places.NEXT_MEETING.format(long_date(record.next_meeting)))
+    return join(parts)
+
+
+def _without_action_lists(body: str) -> str:
+    entries = {e.line for ref, e in read_entries(body).items() if ref.startswith("A")}
+    text = "\n".join(line for line in body.split("\n") if line.strip() not in entries)
+    return _EMPTY_SECTION.sub("", f"{text}\n").rstrip()
+
+
 def printable(body: str) -> str:
-    """Return minutes whose lists leave out what the notes say in the same words."""
+    """Return minutes whose lists leave out the decisions that the notes state."""
     notes = notes_section(body)
     head, separator, tail = body.partition(f"## Notes\n\n{notes}")
     if not (notes and separator):
-        return document.without_adopted(body)
-    for entry in read_entries(head).values():
+        return _MARK.sub("(", document.without_adopted(body))
+    decisions = (e for ref, e in read_entries(head).items() if ref.startswith("D"))
+    for entry in decisions:
         if numbered := _with_number(notes, entry) or _under_its_item(notes, entry):
             notes = numbered
             head = head.replace(f"{entry.line}\n", "")
@@ -127,10 +152,8 @@ def printable(body: str) -> str:
         notes = re.sub(r"(?m)^#(?=##)", "", notes)
     else:
         notes = f"## Notes\n\n{notes}"
-    if "**Action:**" in notes and "## Item " in notes:
-        notes = _ACTION_TABLE.sub(rf"\g<0>\n\n*{places.FURTHER_ACTIONS}*", notes)
-    notes = _EMPTY_ITEM.sub(rf"\g<0>\n\n*{places.NOTHING_RECORDED}*", notes)
-    return document.without_adopted(_EMPTY_SECTION.sub("", head)) + notes + tail
+    head = document.without_adopted(_EMPTY_SECTION.sub("", head))
+    return head + _MARK.sub("(", notes + tail)
 
 
 def _under_its_item(notes: str, entry: Entry) -> str | None:
@@ -144,53 +167,49 @@ def _under_its_item(notes: str, entry: Entry) -> str | None:
 
 
 def _with_number(notes: str, entry: Entry) -> str | None:
-    """Add an entry's number and details where the notes have it, if in one place."""
+    """Add a decision's number and details where the notes have it, if in one place."""
     ref = entry.line.split("**")[1]
-    if ref.partition(" ")[0].rstrip(",") in marked_records(notes):
-        return None
     adoption = AdoptionEntry.match(entry.text)
     wording = f"| Recommendation R-{adoption.number} " if adoption else entry.text
+    found = _lines_with(notes, wording)
+    if len(found) != 1 or not entry.line.endswith(")") or ref in marked_records(notes):
+        return None
+    facts = [] if entry.details == "adopted" else [entry.details]
+    return notes.replace(found[0], _tagged(found[0], entry.markdown, [ref, *facts]), 1)
+
+
+def _with_action_number(notes: str, row: ActionRow) -> str:
+    """Add an action's number to its line, with anything that was saved differently."""
+    facts = [format_numbers(row.numbers)]
+    if "owners" in row.amended:
+        facts.append(f"reassigned to {row.owner}")
+    if "due" in row.amended and row.due:
+        facts.append(f"now due {long_date(row.due)}")
+    wording = min(row.written, default=row.text)
+    found = _lines_with(notes, wording)
+    if found[1:] and row.due:
+        found = [line for line in found if f" {row.due:%-d %B}" in line]
+    if len(found) != 1 or not row.written or f"A-{row.numbers[0]}" in found[0]:
+        return notes
+    return notes.replace(
+        found[0], _tagged(found[0], markdown_inline(wording), facts), 1
+    )
+
+
+def _lines_with(notes: str, wording: str) -> list[str]:
+    """Return the lines with some words, preferring marked ones and list items."""
     lines = [
         line
         for line in notes.split("\n")
         if wording.lower() in html.unescape(line).lower()
     ]
-    if "marked as done" in entry.details:
-        return (
-            notes
-            if any("✓" in line or mentions(DONE, line) for line in lines)
-            else None
-        )
     marked = [line for line in lines if re.match(r"(?i)\W*(?:decision|action)\W", line)]
-    found = marked or [line for line in lines if line.startswith(("|", "- "))] or lines
-    if found[1:] and (day := re.search(r", due (\d+ \w+)", entry.details)):
-        found = [line for line in found if f" {day[1]}" in line]
-    if len(found) != 1 or not entry.line.endswith(")"):
-        return None
-    line = found[0]
-    if _ACTIONS_HEADER in notes and (row := _NEW_ROW.fullmatch(line)):
-        owner, _, due = map(markdown_inline, entry.details.partition(", due "))
-        is_named = NO_OWNER in owner or owner in row["who"] or means_everyone(owner)
-        who = row["who"] if is_named else f"{row['who']} ({owner})"
-        cells = ref, row["text"], who, _due_cell(row["due"], due), row["status"]
-        return notes.replace(line, f"| {' | '.join(cells)} |", 1)
-    facts = [
-        markdown_inline(fact)
-        for fact in re.split(r", (?=due )", entry.details)
-        if fact not in {"adopted", f"*{NO_OWNER}*"}
-        and re.sub(r"^due | \d{4}$", "", fact) not in html.unescape(line)
-    ]
-    start = line.lower().find(entry.markdown.lower())
-    start = start + len(entry.markdown) if start >= 0 else len(line.rstrip(" |"))
+    return marked or [line for line in lines if line.startswith(("|", "- "))] or lines
+
+
+def _tagged(line: str, wording: str, facts: Sequence[str]) -> str:
+    """Add facts in brackets to the sentence or cell that has a wording."""
+    start = line.lower().find(wording.lower())
+    start = start + len(wording) if start >= 0 else len(line.rstrip(" |"))
     end = next(_LINE_END.finditer(line, start)).start()
-    tag = ", ".join([f"recorded as **{ref}**", *facts])
-    return notes.replace(line, f"{line[:end]} ({tag}){line[end:]}", 1)
-
-
-def _due_cell(written: str, saved: str) -> str:
-    """Return a new row's saved date, after the cell's words if they say more."""
-    if not saved:
-        return written
-    day = read_due(saved, _LATE_DAY)
-    is_same = not written or (day and read_due(html.unescape(written), day) == day)
-    return saved if is_same else f"{written} (recorded as {saved})"
+    return f"{line[:end]} ({markdown_inline(', '.join(facts))}){line[end:]}"

@@ -6,7 +6,8 @@ from bot.domain.common.permissions import Permission
 from bot.domain.decisions import DecisionProposal
 from bot.domain.meetings.decisions import DecisionKind, VoteChoice
 from bot.domain.minutes import MinutesCoverage
-from bot.domain.minutes.drafts import NotesDraft
+from bot.domain.minutes.answers import Answer
+from bot.domain.minutes.drafts import Correction, NotesDraft
 from storage.group import clusters
 from templates.common.text import markdown_inline
 from templates.minutes.document import compose
@@ -185,17 +186,37 @@ RULES: Table = {
     "minutes.notes.drafts.choose_link": (
         requires(WRITE, arguments=draft_args(index=0, number=None)),
     ),
-    "minutes.notes.drafts.merge_edits": (
+    "minutes.notes.drafts.refresh": (
         requires(WRITE, arguments=draft_args(ticks={}, names={}, compose=compose)),
     ),
-    "minutes.notes.drafts.choose_change": (
+    "minutes.notes.answers.answer": (
         requires(
-            WRITE,
-            arguments=draft_args(index=0, is_wanted=True, names={}, compose=compose),
+            WRITE, arguments=draft_args(index=0, question="due", choice=Answer.YES)
         ),
     ),
-    "minutes.notes.drafts.review_changes": (
-        requires(WRITE, arguments=draft_args(start=0)),
+    "minutes.notes.answers.resume": (
+        requires(
+            WRITE,
+            arguments=by_number(
+                "circulated_meeting", revision=1, names={}, compose=compose
+            ),
+        ),
+    ),
+    "minutes.notes.typed_text.keep": (
+        requires(
+            WRITE,
+            arguments=by_number(
+                "circulated_meeting", correction=Correction(revision=2, body="New")
+            ),
+        ),
+    ),
+    "minutes.notes.typed_text.get_unsaved": (
+        requires(WRITE, arguments=by_number("circulated_meeting")),
+    ),
+    "minutes.notes.typed_text.propose": (
+        requires(
+            WRITE, arguments=by_number("circulated_meeting", names={}, text_of=str)
+        ),
     ),
     "minutes.notes.drafts.recheck": (requires(WRITE, arguments=draft_args(ticks={})),),
     "minutes.notes.drafts.link_choices": (

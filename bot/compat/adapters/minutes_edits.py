@@ -14,7 +14,7 @@ from bot.compat.adapters.minutes_merging import (
     merge_edits,
 )
 from bot.domain.common.permissions import Permission
-from bot.domain.minutes import MinutesSource, MinutesVersion
+from bot.domain.minutes import MinutesVersion
 from bot.domain.minutes.drafts import Correction, NotesDraft, NotesItem, NotesPreview
 from bot.domain.minutes.edits import (
     _split_slack_notes,
@@ -31,8 +31,6 @@ from bot.services.minutes.notes import drafts, resends
 from bot.services.minutes.notes.drafts import _save_and_preview
 from bot.services.minutes.notes.revisions import Compose
 from bot.services.minutes.notes.versions import printed_notes, record_to_print
-from templates.common.messages import Post
-from templates.minutes.messages import _with_next_step
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -116,13 +114,6 @@ def items_to_merge(
     )
 
 
-def saved(record: MinutesSource) -> Post:
-    """Confirm a saved version and suggest the next step."""
-    ref = record.meeting.ref
-    text = f"Saved as version {record.revision} of the minutes of {ref}."
-    return _with_next_step(record, text)
-
-
 def _merged(draft: NotesDraft) -> MergedEdits | None:
     correction = draft.correction if draft.text else None
     if correction is None or isinstance(correction, MergedEdits):
@@ -200,7 +191,7 @@ def choose_side(
 
 @command(Permission.WRITE_MINUTES)
 def review_changes(
-    work: UserUnitOfWork, *, token: str, **_choice: object
+    work: UserUnitOfWork, /, *, token: str, **_choice: object
 ) -> NotesPreview:
     """Return the preview, which has no changes left to apply or skip."""
     return drafts.preview_of(work, drafts.load(work, token))

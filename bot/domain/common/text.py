@@ -143,3 +143,8 @@ def is_autolink(url: str, label: str) -> bool:
     return url.rstrip("/").lower() in {
         f"{scheme}://{label.lower()}" for scheme in _SCHEMES
     }
+
+
+def series(words: list[str]) -> str:
+    """Join words as in a sentence: a, b and c."""
+    return f"{', '.join(words[:-1])} and {words[-1]}" if words[1:] else "".join(words)

@@ -11,21 +11,14 @@ from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import ItemValues
 
 _OUTDATED = (
-    "The later minutes of M-{} say something else, which would then apply, so I've "
-    "left this unticked. Tick it if you'll correct those minutes too."
+    "The later minutes of M-{} say something else, which would then apply. Save this "
+    "only if you'll correct those minutes too."
 )
 _FROM_OLDER_FILE = (
-    "This may be copied from an older file, and would undo a change made since. Tick "
-    "it if the meeting really agreed to it."
+    "This may be copied from an older file, and would undo a change made since."
 )
-_UNCORRECTED = (
-    "This is what the minutes of M-{} said before they were corrected. Tick it if it's "
-    "right now."
-)
-_REPEATED = (
-    "{} has the same wording, so this may be left over. Tick it if the meeting really "
-    "decided it again."
-)
+_UNCORRECTED = "This is what the minutes of M-{} said before they were corrected."
+_REPEATED = "{} has the same wording, so this may be left over."
 
 
 def with_conflict(item: NotesItem, history: History) -> NotesItem:

@@ -93,7 +93,7 @@ def _about_dropped(
     for decision in stored:
         if (decision.number,) in dropped and not decision.is_from_notes:
             return (
-                f"These notes no longer have {decision.ref}. Tick this if it's a new "
+                f"These notes no longer have {decision.ref}. Save this if it's a new "
                 f"decision, or correct that one with `/decision show {decision.ref}`."
             )
     return ""

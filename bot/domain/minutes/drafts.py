@@ -6,6 +6,7 @@ from datetime import date, timedelta
 
 from bot.domain.actions import ActionStatus
 from bot.domain.meetings import Attendance, Decision, Meeting, MinutesStatus
+from bot.domain.minutes.answers import Answers, Question, UnclearRow
 from bot.domain.minutes.approvals import Approval, states_adoption
 from bot.domain.minutes.imports import ImportedItem, ItemValues
 from bot.domain.minutes.imports import NotesItemKind as NotesItemKind  # noqa: PLC0414
@@ -19,8 +20,10 @@ MAX_DECISION = 2000
 ITEM_FIELDS = ("text", "owners", "due")
 # The other parts of a preview are numbered from here, beyond any item.
 FIRST_APPROVAL = 10_000
-FIRST_SUGGESTION = 20_000
+FIRST_ROW = 20_000
+FIRST_SUGGESTION = 30_000
 NEW_RECORD = "new"
+LEFT_OUT = "none"
 OWNER_NOTE = "Owner in the notes: "
 OWN_DOWNLOAD = (
     "This is my own download of the minutes of M-{number}, so I can't take corrections "
@@ -63,7 +66,8 @@ class NotesItem:
     due on another day. ``is_omitted`` means that only the earlier notes have the item.
     ``reopened`` are the affected copies that open again, and ``overruled_by`` is a
     later meeting whose minutes say something else. ``left_open`` are the copies that
-    stay open although the item closes them.
+    stay open although the item closes them. ``entry`` is what was written in a place
+    of a template, and ``named`` the clusters that an unclear status mentions.
     """
 
     kind: NotesItemKind
@@ -115,6 +119,19 @@ class NotesItem:
     overruled_by: int | None = None
     with_own_date: tuple[int, ...] = ()
     is_omitted: bool = False
+    entry: str = ""
+    questions: tuple[Question, ...] = ()
+    named: tuple[str, ...] = ()
+
+    @property
+    def is_asked(self) -> bool:
+        """Whether the preview has an open question about it."""
+        return bool(self.choices or self.questions)
+
+    @property
+    def is_declined(self) -> bool:
+        """Whether it is a new entry of a template that the user has left out."""
+        return bool(self.entry) and not (self.selected or self.is_asked or self.numbers)
 
     @property
     def is_decision(self) -> bool:
@@ -168,7 +185,7 @@ class NotesItem:
             return True
         if self.is_unchanged and not (self.is_unread or self.unknown_owner):
             return False
-        return self.selected or self.is_conflict or bool(self.choices)
+        return self.selected or self.is_conflict or self.is_asked
 
     @property
     def kept_fields(self) -> tuple[str, ...]:
@@ -225,11 +242,23 @@ class NotesItem:
             for name in ITEM_FIELDS
             if getattr(values, name) != getattr(self.outcome, name)
         }
-        item = replace(self, **changes, selected=True, edited=(*self.edited, *changes))
+        item = replace(
+            self,
+            **changes,
+            selected=True,
+            edited=(*self.edited, *changes),
+            questions=(),
+        )
         if self.is_decision and self.result and "text" in changes:
             # It no longer repeats another meeting's decision.
             return replace(item, numbers=(), current=None, result=None)
         return replace(item, candidates={}) if "owners" in changes else item
+
+    def without_question(self, question: Question) -> "NotesItem":
+        """Return it with a question settled."""
+        return replace(
+            self, questions=tuple(q for q in self.questions if q is not question)
+        )
 
     def with_status(self, status: ActionStatus) -> "NotesItem":
         """Return it with the status that the user has chosen."""
@@ -307,6 +336,7 @@ class NotesDraft:
     meeting's own minutes, which can't be saved as notes. If there is a
     ``correction``, the items come from its text. ``changes`` are the differences from
     the minutes in force, and ``resolves`` says which suggestions they answer, by id.
+    ``untouched`` counts the rows of a template that say nothing.
     """
 
     token: str
@@ -343,6 +373,20 @@ class NotesDraft:
     correction: Correction | None = None
     changes: tuple[TextChange, ...] = ()
     resolves: Mapping[int, bool] = field(default_factory=dict)
+    unclear: tuple[UnclearRow, ...] = ()
+    answers: Answers = field(default_factory=dict)
+    untouched: int = 0
+
+    @property
+    def open_rows(self) -> dict[int, UnclearRow]:
+        """The rows of attendance and approvals that await an answer, by index."""
+        offered = {each.ref for each in self.approvals}
+        return {
+            index: row
+            for index, row in enumerate(self.unclear, start=FIRST_ROW)
+            if row.key not in self.answers
+            if row.subject in offered or not row.is_approval
+        }
 
     @property
     def is_edit(self) -> bool:
@@ -460,6 +504,8 @@ class ImportedNotes:
     withdrawn: int = 0
     reopened: int = 0
     unanswered: int = 0
+    open_items: tuple[NotesItem, ...] = ()
+    open_rows: tuple[UnclearRow, ...] = ()
     approvals: tuple[Approval, ...] = ()
 
 

@@ -9,6 +9,7 @@ from bot.domain.actions import ActionItem, ActionStatus
 from bot.domain.actions.models import FINISHED
 from bot.domain.actions.statements import Subject
 from bot.domain.meetings import Attendance
+from bot.domain.minutes.answers import Answers
 from bot.domain.minutes.approvals import Approval
 
 
@@ -131,6 +132,7 @@ class NotesImport:
     has_unanswered_edits: bool = False
     edited_items: tuple[ImportedItem, ...] = ()
     replaced: tuple[Subject, ...] = ()
+    answers: Answers = field(default_factory=dict, hash=False)
     is_edit: bool = False
     is_restored: bool = False
     resolved: tuple[int, ...] = ()

@@ -13,6 +13,7 @@ from bot.domain.actions.statements import (
     repeats,
 )
 from bot.domain.minutes import scope
+from bot.domain.minutes.answers import Question
 from bot.domain.minutes.candidates import (
     RELATED_SCORE,
     Candidate,
@@ -79,6 +80,7 @@ def link_by_hand(item: NotesItem, number: int | None, history: History) -> Notes
     """Link an item to the record that the user has chosen, or to none."""
     is_answer = bool(item.choices)
     item = replace(_unlinked(item), is_linked_by_hand=True, selected=True)
+    item = item.without_question(Question.RECORD)
     if item.is_decision:
         return _link_decision(item, number, history)
     for candidate in candidates_of(history):

@@ -9,6 +9,7 @@ from datetime import date, datetime
 from bot.domain.actions import ActionItem, ActionStatus
 from bot.domain.actions.numbers import format_numbers
 from bot.domain.actions.statements import ActionCancelReason
+from bot.domain.common.text import series
 from bot.domain.meetings import Meeting, MeetingStatus, MinutesStatus
 from bot.domain.meetings.decisions import RecordedDecision
 from bot.domain.minutes.imports import NotesImport
@@ -122,6 +123,24 @@ class MinutedAction:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class ActionRow:
+    """An action in the table that ends the minutes, as it stood after that meeting.
+
+    ``written`` are its wordings in the notes, and ``amended`` the fields that were
+    saved with other values than the notes have.
+    """
+
+    numbers: tuple[int, ...]
+    text: str
+    owner: str
+    due: date | None
+    status: str
+    written: frozenset[str] = frozenset()
+    amended: frozenset[str] = frozenset()
+    evidence: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class MinutedAttendance:
     """Attendance for the minutes: cluster names and free-text guests.
 
@@ -148,6 +167,7 @@ class MinutesSource:
     records in the saved notes, which may have belonged to earlier minutes then.
     ``was_posted`` is set by a circulation that had nothing new to post. ``corrects``
     is the version that was posted before, and only loaded for messages.
+    ``action_table`` and ``next_meeting`` are only loaded for reading.
     """
 
     group: str
@@ -165,6 +185,8 @@ class MinutesSource:
     listed: frozenset[str] = frozenset()
     was_posted: bool = False
     corrects: MinutesVersion | None = None
+    action_table: tuple[ActionRow, ...] | None = None
+    next_meeting: date | None = None
 
     @property
     def newest(self) -> MinutesVersion | None:
@@ -265,7 +287,7 @@ def minuted_actions(
     lines = []
     for first, *rest in groups.values():
         keys = [first.owner, *first.co_owners, *(copy.owner for copy in rest)]
-        owner = " and ".join(dict.fromkeys(names.get(key, "") for key in keys if key))
+        owner = series([*dict.fromkeys(names.get(key, "") for key in keys if key)])
         if rest and set(keys) == set(clusters):
             owner = f"all {len(clusters)} clusters"
         lines.append(

@@ -32,7 +32,9 @@ def merged_items(
         if item.choices or not is_edited:
             yield item
         elif cells == saved.get(key) and (item.records or item.selected):
-            yield replace(item, selected=False, is_conflict=True, warning=AS_EDITED)
+            yield replace(
+                item, selected=False, is_conflict=True, warning=AS_EDITED, questions=()
+            )
         elif item.is_decision and item.is_editable:
             is_stated = item.selected or (item.is_conflict and is_settled)
             yield replace(item, text=item.cells.text, selected=is_stated)

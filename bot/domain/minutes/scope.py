@@ -21,7 +21,7 @@ from bot.domain.minutes.drafts import NotesItem
 from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import ImportedItem, ItemValues, NotesItemKind
 
-_FINISHED = "Its previous owner has already closed it, so I've left it unticked."
+_FINISHED = "Its previous owner has already closed it."
 _NARROWED = "Its row now names only other clusters. Tick this if it's no longer needed."
 
 

@@ -62,7 +62,11 @@ def propose(
     )
     if LAST_MINUTES in stated:
         last = [ref for ref, each in waiting.items() if each.is_minutes][-1:]
-        stated = {**dict.fromkeys(last, False), **stated}
+        stated = {
+            **dict.fromkeys(last, stated[LAST_MINUTES]),
+            **stated,
+            LAST_MINUTES: False,
+        }
     for ref, is_marked in stated.items():
         if ref in waiting:
             yield _with_version(work, replace(waiting[ref], selected=is_marked))

@@ -76,6 +76,7 @@ def load_posted(
     if revision != record.revision:
         versions = (each for each in record.versions if each.revision <= revision)
         record = replace(record, versions=tuple(versions), approval=None)
+    record = statements.with_action_table(work, record)
     return circulation.with_corrected(work, record), _design(work)
 
 

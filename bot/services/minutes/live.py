@@ -266,7 +266,7 @@ def get_record(work: UserUnitOfWork, *, text: str = "") -> MinutesSource:
     """Return the record of the named meeting, or of the current or latest one."""
     meeting = _running_or_latest(work, text)
     minutes_rules.require_started(meeting)
-    return load_record(work, meeting)
+    return statements.with_action_table(work, load_record(work, meeting))
 
 
 def get_meeting(work: UserUnitOfWork, number: int) -> Meeting:

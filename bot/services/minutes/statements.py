@@ -19,6 +19,8 @@ from bot.domain.common.references import RecordKind, label
 from bot.domain.group.cluster_profiles import sort_clusters
 from bot.domain.meetings import Meeting
 from bot.domain.meetings.decisions import RecordedDecision
+from bot.domain.minutes import MinutesSource
+from bot.domain.minutes.action_table import action_rows_of
 from bot.domain.minutes.history import (
     History,
     compute_decision,
@@ -280,3 +282,20 @@ def as_minuted(
             then = replace(then, status=action.status, reason=action.reason)
         minuted.append(then)
     return minuted
+
+
+def with_action_table(work: UnitOfWork, record: MinutesSource) -> MinutesSource:
+    """Return a record with the actions as of its meeting, and the next one's day."""
+    meeting = record.meeting
+    day = meeting.starts_local.date()
+    meetings = meeting_rows.all_meetings(work.session, work.sig.id)
+    later = {m.number: m for m in meetings if m.starts_at > meeting.starts_at}
+    history = load_history(work, meeting, day)
+    # Only its meeting shows when an imported action was set.
+    actions = {n: a for n, a in history.actions.items() if a.meeting not in later}
+    names = owners.printed_names(work, history.parties)
+    rows = action_rows_of(record, replace(history, actions=actions), names)
+    days = (m.starts_local.date() for m in later.values() if not m.is_cancelled)
+    return replace(
+        record, action_table=tuple(rows), next_meeting=min(days, default=None)
+    )

@@ -33,12 +33,13 @@ from templates.meetings.guests import GuestButton
 from templates.meetings.rsvps import ReplyOption
 from templates.mergers.messages import MergerButton, MergerPageButton
 from templates.minutes.buttons import (
+    DraftItemRef,
+    LinkButton,
     MinutesButton,
     OpenMinutesButton,
     ResolveButton,
     UndoMinutesButton,
 )
-from templates.minutes.preview import DraftItemRef, LinkButton
 from templates.overview.home.page import HomePageButton
 from templates.overview.privacy import EraseButton
 from templates.overview.privacy_reviews import PlacesButton

@@ -6,7 +6,7 @@ import pytest
 
 from bot.domain.group.owners import OwnerIndex
 from bot.domain.minutes.notes import parse_notes
-from bot.domain.minutes.notes.template.places import introduction
+from bot.domain.minutes.notes.template.places import OUTCOME_HINT, introduction
 
 from support.factories import make_member
 
@@ -18,6 +18,8 @@ MEMBERS = (
 TEMPLATE = f"""{introduction(START)}
 
 ## Item 1: Licence
+
+{OUTCOME_HINT}
 
 **Notes:**
 
@@ -46,9 +48,7 @@ def test_clear_text_is_ticked():
     [
         ("Decision", "none"),
         ("Decision", "No decision was taken."),
-        ("Decision", "\n\nThe room was cold."),
         ("Decision", "~~We change lab.~~"),
-        ("Decision", "We will go to Porto\n\nonly if the grant is approved."),
         ("Action", "Anna or Piet to chair the workshop"),
         ("Action", "Piet book the bus 25.3."),
         ("Action", "piet make new excel until 25.3., anna check it until 30.3."),
@@ -84,3 +84,47 @@ def test_clear_text_is_ticked():
 )
 def test_doubtful_text_is_not_ticked(label, words):
     assert ticked(label, words) == []
+
+
+@pytest.mark.parametrize(
+    ("words", "entries"),
+    [
+        ("We go\n\nWe pay", ["We go", "We pay"]),
+        ("\n\n1. We go\n2. We pay", ["We go", "We pay"]),
+        ("we go\nwe pay", ["we go", "we pay"]),
+        ("We go\n\n- We ~~wait~~ pay", ["We go", "We pay"]),
+        ("It is hosted by\nPorto", ["It is hosted by Porto"]),
+        ("We go\n\nonly if Jo pays", ["We go only if Jo pays"]),
+        ("We go\n\nNotes:\n\nJo paid", ["We go"]),
+        ("We go\n\n## Fees\n\nJo paid", ["We go"]),
+        ("We go\n\nMeeting closed at noon", ["We go"]),
+    ],
+)
+def test_each_paragraph_is_an_entry_up_to_the_next_label(words, entries):
+    assert ticked("Decision", words) == entries
+
+
+@pytest.mark.parametrize(
+    ("answer", "outcome"),
+    [
+        ("Yes, with a typo corrected", True),
+        ("Yes (unanimous)", True),
+        ("No - next time", False),
+        ("Yes, except item 3", None),
+        ("Yes?", None),
+        ("mostly", None),
+    ],
+)
+def test_approval_with_a_remark(answer, outcome):
+    text = f"{TEMPLATE}\n| For approval | Approved? |\n| Minutes of M-1 | {answer} |"
+    notes = parse_notes(text, held_on=START.date())
+
+    assert (None if notes.unclear else notes.approvals["M-1"]) is outcome
+
+
+def test_empty_checkbox_is_no_mark():
+    header = "| Cluster | Replied | Present | Apologies |"
+    rows = "| Porto | Maybe | ☒ | ☐ |\n| Ghent | Maybe | ☐ | ☐ |"
+    notes = parse_notes(f"{header}\n{rows}", held_on=START.date())
+
+    assert ([each.name for each in notes.present], notes.unread) == (["Porto"], ())

@@ -18,6 +18,7 @@ from support.meetings.notes_group import (
     SECOND,
     block_of,
     messages_with,
+    select,
     text_of,
 )
 
@@ -141,7 +142,7 @@ def test_withdrawn_minutes_leave_the_channel_and_can_be_restored(group, slack, t
     piet.command("/sig", "search licences", channel=CHANNEL)
     assert "compared" not in text_of(group.wait_for(piet, "licences"))
 
-    chair.press(open_minutes(group, chair, "Withdrawn. Here"), "Versions")
+    select(chair, open_minutes(group, chair, "Withdrawn. Here"), "Versions")
     chair.press(group.wait_for(chair, "Withdrawn on"), "Restore")
     chair.press(group.wait_for(chair, "Restored as version 2"), "Open minutes")
     chair.press(group.wait_for(chair, "Draft (version 2)"), "Circulate")
@@ -159,7 +160,7 @@ def test_resent_notes_keep_later_corrections_and_show_their_changes(group):
     chair = group.chair
     group.save(group.paste(NOTES))
     reassign(group, "A-1 Anna Kairys")
-    group.open(chair, open_minutes(group, chair, "minutes_edit"), "Edit")
+    group.open(chair, open_minutes(group, chair, "minutes_edit"), "Correct")
     name, text = next(
         (block["block_id"], block["element"]["initial_value"])
         for block in chair.view["blocks"]
@@ -168,9 +169,8 @@ def test_resent_notes_keep_later_corrections_and_show_their_changes(group):
     chair.fill({name: text.replace("open ones", "free ones")})
     assert chair.submit().errors == {}
 
-    review = group.paste(NOTES.replace("by 18 December", "by 21 December"))
-    chair.press(review, "Continue")
-    preview = group.wait_for(chair, "Review changes")
+    group.save(group.wait_for(chair, "Check the changes"), "Save changes")
+    preview = group.paste(NOTES.replace("by 18 December", "by 21 December"))
     shown = block_of(preview, "Send the slides")["text"]["text"]
     group.save(preview)
 
@@ -217,14 +217,14 @@ def test_same_words_under_two_agenda_items_stay_two_actions(group):
     fair = "# Spring fair\nACTION: Piet to get two quotes\n"
     website = "# Website\nACTION: Piet to get two quotes\n"
     group.save(group.paste(fair + website))
-    group.save(group.paste(website + fair))
+    group.save(group.resend(website + fair))
 
     assert [action.title for action in group.actions()] == [
         "Get two quotes (Spring fair)",
         "Get two quotes (Website)",
     ]
-    preview = text_of(group.paste(fair))
-    assert "Already saved as A-1: no change" in preview
+    preview = text_of(group.resend(fair))
+    assert "1 item unchanged" in preview
     assert "Cancel A-2" in preview
 
 
@@ -256,7 +256,7 @@ def test_corrected_notes_reopen_and_move_an_action_and_tell_its_owner(group, sla
     done = group.actions()[0]
 
     later = "by 30 June 2027\nCarried forward."
-    group.save(group.paste(f"Notes\n{review} {later}\nDecision: we go on"))
+    group.save(group.resend(f"Notes\n{review} {later}\nDecision: we go on", 2))
 
     slides = group.actions()[0]
     assert (slides.status, str(slides.due_on)) == (ActionStatus.OPEN, "2027-06-30")

@@ -1,15 +1,24 @@
 """Editing the text of minutes and their lists in Slack."""
 
-import re
+from dataclasses import replace
+from datetime import timedelta
 
 import pytest
 
 from bot.domain.meetings import MinutesStatus
 from bot.domain.minutes import lists
 from storage.meetings import decisions as decision_rows
+from storage.minutes import records as minutes_rows
+from templates.common.text import markdown_inline
 
 from support.clocks import Clock
-from support.meetings.notes_group import CHANNEL, block_of, messages_with, text_of
+from support.meetings.notes_group import (
+    CHANNEL,
+    block_of,
+    messages_with,
+    select,
+    text_of,
+)
 from support.slack.forms import field_text, input_names
 
 pytestmark = pytest.mark.extended
@@ -42,21 +51,29 @@ def press(group, label, answer):
     if answer is None:
         return group.open(chair, card, label)
     answers = len(messages_with(chair, answer))
-    chair.press(card, label)
+    select(chair, card, label)
     group.slack.wait_until(lambda: messages_with(chair, answer)[answers:])
     return messages_with(chair, answer)[-1]
 
 
-def edit_notes(group, change):
-    press(group, "Edit", None)
+def edit_notes(group, change, answer="Check the changes"):
+    press(group, "Correct", None)
+    type_into_notes(group, change)
+    return group.wait_for(group.chair, answer)
+
+
+def corrected(group, change):
+    group.save(edit_notes(group, change), "Save changes")
+    return group.minutes()[-1].body
+
+
+def type_into_notes(group, change):
     view = group.chair.view
     texts = {name: field_text(view, name) or "" for name in input_names(view)}
     assert "D-1" not in str(texts)
     name = next(name for name in texts if texts[name].startswith("## Notes"))
     group.chair.fill({name: change(texts[name])})
     assert group.chair.submit().errors == {}
-    group.wait_for(group.chair, "Saved as version")
-    return group.minutes()[-1].body
 
 
 def test_untouched_form_changes_nothing(group):
@@ -64,7 +81,7 @@ def test_untouched_form_changes_nothing(group):
         assert "3. Fees & budget" in text
         return text
 
-    edit_notes(group, unchanged)
+    edit_notes(group, unchanged, "haven't changed anything")
 
     assert len(group.minutes()) == 1
 
@@ -79,29 +96,23 @@ def test_untouched_form_changes_nothing(group):
     ],
 )
 def test_typed_lines_are_kept_apart_and_offered(group, typed, saved):
-    body = edit_notes(group, lambda text: text + typed)
+    body = corrected(group, lambda text: text + typed)
 
     assert body.endswith(saved)
-    assert "We go French" in text_of(group.wait_for(group.chair, "Check the changes"))
-
-
-def test_edit_to_posted_minutes_is_circulated_from_its_confirmation(group):
-    edit_notes(group, lambda text: text.replace("Fees", "Dues"))
-
-    group.chair.press(group.wait_for(group.chair, "Saved as version 2"), "Circulate")
-
-    group.wait_for(group.chair, "have been circulated")
+    assert "**D-2** We go French" in body
 
 
 def test_notes_that_are_typed_over_keep_their_heading(group):
-    assert edit_notes(group, lambda _: FRENCH).endswith(f"## Notes\n\n{FRENCH}")
+    assert corrected(group, lambda _: FRENCH).endswith(f"## Notes\n\n{FRENCH}")
 
 
-@pytest.mark.parametrize("step", ["Circulate", "Approve", "Edit lists"])
-def test_unanswered_edit_is_shown_again(group, step):
-    edit_notes(group, lambda text: text.replace("250", "275"))
-    group.chair.press(group.wait_for(group.chair, "Check the changes"), "Not now")
-    group.wait_for(group.chair, "haven't been changed")
+@pytest.mark.parametrize("step", ["Circulate again", "Approve", "Edit lists"])
+def test_unanswered_edit_of_an_earlier_release_is_shown_again(group, step):
+    first = group.minutes()[0]
+    body = first.body.replace("250 euros.", "275 euros.")
+    edit = replace(first, body=body, reason="", notes_import=None)
+    with group.db.begin() as session:
+        minutes_rows.add_version(session, group.meeting().id, edit)
 
     group.save(press(group, step, "Check the changes"), "Save changes")
 
@@ -128,6 +139,7 @@ def test_uploaded_file_does_not_change_the_lists(group):
     assert group.chair.submit().errors == {}
 
     assert "(not adopted)" in text_of(group.wait_for(group.chair, "stay as recorded"))
+    group.save(group.wait_for(group.chair, "Check the changes"), "Save changes")
     assert lists.lines_of(group.minutes()[-1].body) == lists.lines_of(original)
     assert "Dues" in group.minutes()[-1].body
 
@@ -141,56 +153,58 @@ def test_edited_attendance_is_saved_and_restored(group):
     versions = press(group, "Versions", "Versions of the minutes")
     group.chair.press(versions, "Restore", value="1:1")
 
-    assert "Circulate" in text_of(group.wait_for(group.chair, "Restored as version 4"))
+    assert "Circulate" in text_of(group.wait_for(group.chair, "Restored as version 3"))
     assert group.meeting().attendance.present == first
 
 
-def test_conflict_with_corrected_notes_is_asked_about(group):
-    edit_notes(group, lambda text: text.replace("Fees", "Dues"))
-    chair = group.chair
-    question = group.paste(NOTES.replace("Fees", "Costs").replace("250", "300"))
-    assert "Which version should apply" in text_of(question)
+def test_typed_text_survives_an_abandoned_preview_and_stays_text(group):
+    typed = "<b>R&D_1</b> [a](b) | c"
+    edit_notes(group, lambda text: f"{text}\n\n{typed}")
+    assert len(group.minutes()) == 1
 
-    chair.press(question, "Use my notes")
-    chair.press(group.wait_for(chair, "your notes apply"), "Keep the edits")
-    chair.press(group.wait_for(chair, "the edits stay"), "Continue")
-    chair.press(group.wait_for(chair, "Review changes"), "Save and post minutes")
+    press(group, "Correct", None)
+    assert typed in str(group.chair.view)
+    group.chair.submit()
+    group.save(group.wait_for(group.chair, "Check the changes"), "Save changes")
 
-    group.wait_for(chair, "1 updated")
-    assert "Dues" in group.minutes()[-1].body
-    assert group.minutes()[-1].body.count("300 euros") == 2
+    assert group.minutes()[-1].body.endswith(markdown_inline(typed))
 
 
-def test_other_changes_are_reviewed_page_by_page(group):
-    long = " ".join(f"Ward {number} is ready." for number in range(60))
-    group.save(group.paste(f"It was cold at noon.\n\n{NOTES}\n{long}"))
-    edit_notes(group, lambda text: text.replace("cold", "warm"))
-    chair = group.chair
-    added = "".join(f"Guest {number} thanked us.\n\n" for number in range(6))
-    chair.press(group.paste(f"{NOTES}\n{added}{long} We froze."), "Keep the edits")
+@pytest.mark.essential
+def test_suggestion_is_corrected_in_three_presses(group, slack):
+    piet = slack.person("UOTHER")
+    group.open(piet, group.wait_for(piet, "Please check them"), "Suggest a correction")
+    piet.fill({"text": "It was 275."})
+    piet.submit()
 
-    chair.press(group.wait_for(chair, "1 to 7 of 8"), "Continue")
-    chair.press(group.wait_for(chair, "We froze"), "Skip")
-    chair.press(group.wait_for(chair, "unless you chose otherwise"), "Back")
-    chair.press(group.wait_for(chair, "1 to 7 of 8"), "Finish review")
-    group.save(group.wait_for(chair, "Review changes"))
+    group.open(group.chair, group.wait_for(group.chair, "has suggested"), "Correct")
+    assert "It was 275." in str(group.chair.view)
+    type_into_notes(group, lambda text: text.replace("250", "275"))
+    group.save(group.wait_for(group.chair, "Check the changes"), "Save changes")
 
-    body = group.minutes()[-1].body
-    assert re.findall("warm|cold|froze|Guest 5", body) == ["warm", "Guest 5"]
+    post = text_of(group.wait_for(piet, "What has changed"))
+    assert "> Decision: The fee is 275 euros." in post
+    assert "250" not in post
+    group.wait_for(piet, "following your suggestion")
+    assert len(group.minutes()) == 2
 
 
-def test_changes_are_shown_if_both_have_removed_a_line(group):
-    group.save(group.paste(f"It was cold at noon.\n\n{NOTES}"))
-    edit_notes(group, lambda text: text.replace("It was cold at noon.", ""))
-    chair = group.chair
+def test_retired_button_reopens_the_preview(group, slack):
+    corrected(group, lambda text: text.replace("Fees", "Dues"))
+    preview = group.resend(NOTES.replace("Fees", "Costs"))
+    preview.blocks[-1]["elements"][0]["action_id"] = "notes_keep_edits"
 
-    review = group.paste(f"{NOTES}\nWe froze.")
-    assert "It was cold at noon" in text_of(review)
-    chair.press(review, "Skip")
-    chair.press(group.wait_for(chair, "Will be skipped"), "Continue")
-    chair.press(group.wait_for(chair, "Review changes"), "Review changes")
-    chair.press(group.wait_for(chair, "Will be skipped"), "Apply")
-    chair.press(group.wait_for(chair, "Will be applied"), "Continue")
-    group.save(group.wait_for(chair, "Review changes"))
+    group.chair.press(preview, "notes_keep_edits")
 
-    assert re.findall("cold|froze", group.minutes()[-1].body) == ["froze"]
+    slack.wait_until(lambda: messages_with(group.chair, "notes_save"))
+    group.save(group.wait_for(group.chair, "aren't carried over"))
+    assert "Costs" in group.minutes()[-1].body
+
+
+def test_notes_without_a_date_can_be_a_new_meeting(group):
+    group.advance_to(group.clock.moment + timedelta(days=9))
+
+    group.chair.press(group.paste(FRENCH), "A new meeting on 17 December 2026")
+    group.save(group.wait_for(group.chair, "saving will add one"))
+
+    assert (len(group.minutes(1)), len(group.minutes(3))) == (1, 1)

@@ -102,3 +102,28 @@ def test_agenda_of_two_short_items_is_previewed(group, slack):
     group.chair.say(direct, "Agenda\n1. Auditor\n2. AOB")
 
     assert "Auditor" in text_of(group.wait_for(group.chair, "agenda_save"))
+
+
+def test_questions_are_answered_before_and_after_saving(group, slack):
+    chair = group.chair
+    group.save(group.paste(NOTES))
+    group.advance_to(SECOND + timedelta(hours=2))
+    rows = table(
+        "A-1 | Send the slides | | | Sent on Monday",
+        "A-2 to A-4 | Report the figures for 2026 | | | mostly",
+        " | Order the signs | Kasia | | ",
+    )
+    preview = group.paste(f"[Write Yes or No.]\n\n{rows}")
+
+    (piet,) = chair.options("notes_owner", "piet", target=preview)
+    chair.choose(preview, "notes_owner", piet)
+    group.open(chair, group.wait_for(chair, "signs · <@UOTHER>"), "Done for some…")
+    chair.fill({"clusters": [group.actions()[1].owner]})
+    chair.submit()
+    group.save(group.wait_for(chair, "close it only for"))
+    chair.press(group.wait_for(chair, "I've left out"), "Answer the questions")
+    chair.press(group.wait_for(chair, "Is this finished?"), "Done")
+    group.save(group.wait_for(chair, "Reported as done"))
+
+    assert [a.number for a in group.actions() if not a.is_open] == [1, 2]
+    assert group.actions()[-1].owner.endswith("UOTHER")

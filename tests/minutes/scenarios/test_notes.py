@@ -91,7 +91,7 @@ def test_corrected_notes_update_saved_items(group):
     )
 
     preview = group.paste(corrected)
-    group.chair.choose(preview, block_of(preview, "a room")["block_id"], ["on"])
+    group.chair.choose(preview, block_of(preview, "Book a room")["block_id"], ["on"])
     group.save(preview)
 
     slides, *_, room = group.actions()
@@ -127,9 +127,9 @@ def test_items_can_be_unticked_edited_added_and_assigned(group, slack):
         "Action: Anna to call the hospital\nAction: Piet to sing\nAction: Zora to write"
     )
     chair.choose(preview, block_of(preview, "Sing")["block_id"], [])
-    chair.choose(preview, "notes_owner", f"{TEAM}.UNEW")
+    chair.choose(preview, preview.blocks[2]["block_id"], f"{TEAM}.UNEW")
     preview = group.wait_for(chair, "<@UNEW>")
-    chair.choose(preview, "notes_correct", "2")
+    chair.choose(preview, "notes_correct", "Write")
     slack.wait_until(lambda: chair.view is not None)
     chair.fill({"text": "Write the invitation", "owners": [f"{TEAM}.UOTHER"]})
     assert chair.submit().errors == {}

@@ -5,7 +5,7 @@ import pytest
 from bot.domain.common.form_input import URL_LIMIT
 from bot.domain.common.pasting import slack_input
 from bot.domain.common.text import decode_slack
-from templates.minutes.preview import CORRECT
+from templates.minutes.preview_list import CORRECT
 
 from support.mail.wrapped_links import REPORT, safe_link
 from support.meetings.notes_group import CHANNEL, text_of

@@ -10,7 +10,7 @@ from bot.services.minutes import commands as minutes
 from bot.services.minutes import withdrawals
 from bot.services.minutes.notes import commands, drafts
 from bot.services.recommendations import commands as recommendations
-from templates.minutes import document, printing
+from templates.minutes import document
 
 from support.meetings.monthly_minutes import after_first_minutes, shown
 
@@ -266,7 +266,7 @@ def test_withdrawing_the_adoption_from_the_list_takes_it_back(group):
 def test_adoption_is_announced_in_the_preview_and_printed_once(group):
     assert "is recorded as a decision" in group.save(2, marked(group))
 
-    text = printing.printable(group.record(2).newest.body)
+    text = group.printed(2)
     assert text.count("Share vouchers") == text.count("D-2") == 1
 
 

@@ -123,9 +123,9 @@ def test_unticked_change_is_not_offered_again(group):
     group.confirm(group.correct(1, "1 June", "9 June"), {0: False})
 
     assert group.changes(1) is None
-    printed = printing.printable(body(group))
-    assert "9 June 2027 (recorded as A-1, without this change)" in printed
-    assert "due 1 June 2027)" in printed
+    printed = group.printed(1)
+    assert "9 June 2027 (A-1, without this change)" in printed
+    assert "| 1 June 2027 |" in printed
 
 
 @pytest.mark.parametrize(("old", "new"), EDITS)
@@ -247,7 +247,7 @@ def test_download_is_not_read_as_notes_for_its_own_meeting(group, download):
 
 
 def test_download_can_be_copied_and_corrected_for_another_meeting(group):
-    file = printing.printable(body(group)).replace("M-1", "M-2") + f"\n\n{SLIDES}"
+    file = group.printed(1).replace("M-1", "M-2") + f"\n\n{SLIDES}"
     group.save(2, file)
 
     row = table("A-2 | Send the slides | Piet Sousa | 9 June 2027 | Open")
@@ -259,7 +259,7 @@ def test_download_can_be_copied_and_corrected_for_another_meeting(group):
 @pytest.mark.parametrize("is_edit", [False, True])
 def test_cell_in_a_copied_download_can_be_put_back(group, is_edit):
     row = table("A-1 | Book a room | Tallinn Health Cluster | 1 June 2027 | Open")
-    file = printing.printable(body(group)).partition("## Notes")[0] + row
+    file = group.printed(1).partition("## Notes")[0] + row
     file = file.replace("M-1", "M-2")
     group.save(2, file.replace("1 June", "9 June"))
     assert group.actions()[0].due_on == date(2027, 6, 9)
@@ -418,9 +418,9 @@ def test_action_corrected_in_the_list_is_marked_in_the_notes(group, change):
 
     assert group.confirm(group.preview(1, f"We met.\n\n{NOTES}")).is_posted
 
-    printed = printing.printable(body(group))
-    assert printed.endswith(f"{ROOM} (recorded as A-1, since corrected)")
-    assert "- **A-1**" in printed
+    printed = group.printed(1)
+    assert f"{ROOM} (A-1, since corrected)\n" in printed
+    assert "| A-1 |" in printed
     assert (group.actions(), group.changes(1)) == (corrected, None)
 
 
@@ -554,9 +554,9 @@ def test_replaced_line_is_never_spliced_with_the_notes_change(group, answer):
         group.confirm(view, {1: answer == "saved"})
     resent = ROOM.replace("1 June", "9 June")
 
-    merged = group.preview(1, NOTES.replace(ROOM, resent)).draft.merged
+    (lost,) = group.preview(1, NOTES.replace(ROOM, resent)).draft.correction.lost
 
-    assert (merged.edited, merged.sent) == ((other,), (resent,))
+    assert (lost.before, lost.after) == (ROOM, other)
 
 
 @pytest.mark.parametrize("listed", ["{0}\n{1}", "{1}\n{0}"])
@@ -640,23 +640,13 @@ def test_last_apology_can_be_removed(group, way):
     assert "Apologies: Lisbon" not in body(group)
 
 
-def test_actions_that_both_have_written_over_one_line_are_asked_about(group):
-    slides = ROOM.replace("book a room", "send the slides")
-    mayor = ROOM.replace("book a room", "call the mayor")
-    apply_edit(group, ROOM, slides)
-
-    merged = group.preview(1, NOTES.replace(ROOM, mayor)).draft.merged
-
-    assert (merged.edited, merged.sent) == ((slides,), (mayor,))
-
-
 def test_unanswered_action_is_not_taken_for_a_similar_one_in_the_notes(group):
     group.edit(1, ROOM, f"{ROOM}\n\n{SLIDES}")
     mayor = SLIDES.replace("send the slides", "call the mayor")
 
     group.save(1, f"{NOTES}\n\n{mayor}")
 
-    assert re.findall("Action: .*2027", body(group)) == [ROOM, mayor, SLIDES]
+    assert re.findall("Action: .*2027", body(group)) == [ROOM, SLIDES, mayor]
 
 
 def test_notes_correct_a_decision_that_an_edit_has_added(group):
@@ -667,17 +657,6 @@ def test_notes_correct_a_decision_that_an_edit_has_added(group):
     assert group.decisions()[2:] == [(1, "We print 16 posters")]
     assert "10 posters" not in body(group)
     assert "> Decision: We print 10 posters" in preview
-
-
-def test_question_quotes_a_deleted_line_and_its_new_version(group):
-    group.save(2, "We met.\n\nThe R&D budget was discussed at length.")
-    group.edit(2, "The R&amp;D budget was discussed at length.", "")
-
-    view = group.preview(2, "We met.\n\nThe R&D budget was discussed in brief.")
-
-    assert "keep the edits:* that text is removed from its place." in shown(view)
-    assert "> The R&amp;D budget was discussed in brief." in shown(view)
-    assert "Save and post" not in shown(view)
 
 
 def test_move_is_not_offered_for_minutes_with_notes_from_slack(group):

@@ -8,7 +8,7 @@ from bot.services.actions import commands as actions
 from bot.services.minutes import commands as minutes
 from bot.services.minutes import restorations
 from bot.services.minutes.notes import drafts
-from templates.minutes import document, printing
+from templates.minutes import document
 
 from support.databases import stored
 from support.meetings.monthly_minutes import (
@@ -353,7 +353,7 @@ def test_leftover_decision_is_not_recorded_again_unasked(group, text):
 
 
 def test_copy_without_its_lists_keeps_no_printed_numbers(group):
-    printed = printing.printable(group.record(1).newest.body)
+    printed = group.printed(1)
     copy = printed[printed.index("Decision:") :]
     assert "Book a room (recorded as" in copy
 
@@ -364,7 +364,7 @@ def test_copy_without_its_lists_keeps_no_printed_numbers(group):
 
 
 def test_own_attendance_replaces_the_untouched_list_of_a_copy(group):
-    printed = printing.printable(group.record(1).newest.body)
+    printed = group.printed(1)
     first = group.record(1).meeting.attendance.present
 
     group.save(2, printed.replace("Present: Anna Tamm", "Present: Piet Sousa"))
@@ -375,7 +375,7 @@ def test_own_attendance_replaces_the_untouched_list_of_a_copy(group):
 
 @pytest.mark.parametrize("name", ["Lisbon Health Cluster", "Tom Bell"])
 def test_copied_apologies_are_only_kept_as_text_if_not_recorded(group, name):
-    printed = printing.printable(group.record(1).newest.body)
+    printed = group.printed(1)
     copy = printed.replace("Cluster\n", f"Cluster\n\nApologies: {name}.\n", 1)
 
     group.save(2, copy)
@@ -387,7 +387,7 @@ def test_copied_apologies_are_only_kept_as_text_if_not_recorded(group, name):
 def test_copy_prints_an_entry_of_the_old_list_only_if_overwritten(group, text):
     group.group.decide("We rent a bus")
     group.edit(1, "Buy a van", "Buy a van\n\nThe end.")
-    printed = printing.printable(group.record(1).newest.body)
+    printed = group.printed(1)
 
     group.save(2, printed.replace("We rent a bus", text))
 

@@ -17,10 +17,12 @@ from templates.minutes import blank, printing
 
 from support.databases import stored
 from support.meetings.monthly_minutes import (
+    after,
     after_first_minutes,
     owner_of,
     shown,
     table,
+    write,
 )
 from support.meetings.saved_notes import NAMES
 
@@ -30,7 +32,7 @@ ROWS = (
     "1 | Book a room & a bus [2] | Anna Tamm | 1 June 2027 | Open",
     "2 | Send the logos | All | 1 July 2027 | Open",
 )
-EMPTY_ROW = "|  |  |  |  |  |"
+EMPTY_ROW = "|  |  |  |  |  |  |"
 AUGUST = date(2027, 8, 1)
 
 
@@ -39,18 +41,6 @@ def group(database):
     return after_first_minutes(
         database, "Present: Anna Tamm\n\nDecision: Buy a van\n\n" + table(*ROWS)
     )
-
-
-def write(text, row, column, value):
-    """Overwrite a cell in the first row that contains some words."""
-    line = next(each for each in text.split("\n") if each[:1] == "|" and row in each)
-    cells = line.split("|")
-    cells[column + 1] = f" {value} "
-    return text.replace(line, "|".join(cells), 1)
-
-
-def after(text, label, words):
-    return text.replace(f"**{label}:** ", f"**{label}:** {words}", 1)
 
 
 def filled_in(text):
@@ -96,7 +86,7 @@ def test_entries_are_saved_and_prose_is_not(group):
 def test_printed_minutes_have_no_hints_and_nothing_twice(group):
     group.save(2, filled_in(group.template(2)))
 
-    text = printing.printable(group.record(2).newest.body)
+    text = group.printed(2)
 
     for words in ("eur 450", "pay the bill", "order the signs", "send the logos"):
         assert text.lower().count(words) == 1
@@ -358,14 +348,14 @@ def test_struck_words_are_printed_without_markup(group):
 
 def test_older_printed_minutes_repeat_nothing_when_copied(group):
     group.save(2, write(filled_in(group.template(2)), "No reply |  |", 3, "X"))
-    copy = printing.printable(group.record(2).newest.body)
+    copy = group.printed(2)
     group.save(3, write(group.template(3), "A-5", 3, "1 August 2027"))
     before = state(group), group.decisions()
 
     group.save(4, copy)
 
     assert (state(group), group.decisions()) == before
-    printed = printing.printable(group.record(4).newest.body)
+    printed = group.printed(4)
     assert printed.count("Present") == printed.count("Apologies") == 1
 
 
@@ -395,7 +385,7 @@ def test_no_is_a_decision_that_is_offered_and_kept(group):
 
 def printed(group, text):
     group.save(2, text)
-    return printing.printable(group.record(2).newest.body)
+    return group.printed(2)
 
 
 def test_unread_mark_is_printed_as_written(group):
@@ -459,7 +449,7 @@ def test_note_on_further_actions_follows_the_table_if_there_are_items(group, hea
     notes = f"[Write Yes or No.]\n\n## {heading}\n\nAction: Piet to call by 3 May\n\n"
     group.save(2, notes + table(*ROWS))
 
-    printed = printing.printable(group.record(2).newest.body)
+    printed = group.printed(2)
 
     assert printed.count("Further actions") == (heading != "Actions")
     assert "Further actions" not in printed.partition("| Send the logos")[0]

@@ -9,7 +9,7 @@ from bot.domain.meetings import Attendance
 from bot.domain.minutes import MinutesSource, MinutesVersion
 from bot.domain.minutes.drafts import NotesDraft, NotesItem, NotesItemKind, NotesPreview
 from bot.domain.minutes.imports import ItemValues
-from templates.minutes import document, preview
+from templates.minutes import document, preview, preview_list
 from templates.minutes import messages as minutes
 
 from support.hostile_texts import MORE_TEXTS, TEXTS, assert_slack_shows_text
@@ -96,7 +96,7 @@ def test_preview_names_attendees_who_have_no_cluster():
 def test_preview_mentions_closures_on_other_pages():
     new = NotesItem(kind=NotesItemKind.ACTION, text="Pay")
     done = replace(new, kind=NotesItemKind.DONE, numbers=(1,))
-    items = (*[new] * preview.PAGE_SIZE, done, replace(done, selected=False))
+    items = (*[new] * preview_list.PAGE_SIZE, done, replace(done, selected=False))
     draft = NotesDraft(token="t", held_on=TODAY, items=items)
     view = NotesPreview(sig_id=1, draft=draft, today=TODAY)
 

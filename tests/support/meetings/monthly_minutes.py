@@ -6,6 +6,7 @@ from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
 from bot.domain.minutes import lists
+from bot.domain.minutes.answers import Answer
 from bot.domain.minutes.drafts import Correction
 from bot.domain.minutes.imports import ItemValues
 from bot.services import decisions
@@ -17,7 +18,7 @@ from bot.services.minutes import (
     rewordings,
     withdrawals,
 )
-from bot.services.minutes.notes import commands, drafts, revisions, typed_text
+from bot.services.minutes.notes import answers, commands, drafts, revisions, typed_text
 from storage.actions import records as action_rows
 from storage.meetings import decisions as decision_rows
 from templates.common.text import markdown_inline
@@ -87,6 +88,19 @@ class MonthlyGroup:
     def answer(self, view, index, number):
         token = view.draft.token
         return self.do(drafts.choose_link, token=token, index=index, number=number)
+
+    def reply(self, view, choice, **options):
+        """Answer a preview's first question."""
+        asked = [(at, "record") for at in view.draft.open_rows]
+        asked += [
+            (at, i.questions[0]) for at, i in enumerate(view.draft.items) if i.questions
+        ]
+        index, question = asked[0]
+        options |= {"index": index, "question": question, "choice": Answer(choice)}
+        return self.do(answers.answer, token=view.draft.token, **options)
+
+    def printed(self, number):
+        return printing.for_reading(self.record(number))
 
     def edit_item(self, view, index=0, **changes):
         """Change an item of a preview; an index past the end adds one."""
@@ -191,7 +205,7 @@ class MonthlyGroup:
     def misquotes(self, number):
         """Return the lines that are marked as differing from their decision."""
         text = printing.printable(document.marked_text(self.record(number)))
-        return re.findall(r"(?m)^(.*) \(recorded as D-\d+, whose wording", text)
+        return re.findall(r"(?m)^(.*) \(D-\d+, whose wording", text)
 
     def actions(self):
         with self.database.read() as session:
@@ -227,3 +241,15 @@ def after_first_minutes(database, notes):
     people = dict(monthly.group.people)
     monthly.group = replace(monthly.group, database=database, people=people)
     return monthly
+
+
+def write(text, row, column, value):
+    """Overwrite a cell in the first row that contains some words."""
+    line = next(each for each in text.split("\n") if each[:1] == "|" and row in each)
+    cells = line.split("|")
+    cells[column + 1] = f" {value} "
+    return text.replace(line, "|".join(cells), 1)
+
+
+def after(text, label, words):
+    return text.replace(f"**{label}:** ", f"**{label}:** {words}", 1)

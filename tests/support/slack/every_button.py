@@ -15,7 +15,7 @@ from templates.actions import previews
 from templates.common import buttons
 from templates.group import checklist
 from templates.imports import agendas, spreadsheets, uploads
-from templates.minutes.preview import LINKS
+from templates.minutes.questions import ANSWERS, LINKS
 from templates.overview import conversation, search
 from templates.practices import themes
 
@@ -72,7 +72,12 @@ def presses(harness):
     """Return, for every registered action, the presses that a member could make."""
     seen = harness.buttons()
     # The values of menus are in their options.
-    for menu in ("poll_set_meeting", "poll_decide_other", "rsvp_change"):
+    for menu in (
+        "poll_set_meeting",
+        "poll_decide_other",
+        "rsvp_change",
+        "minutes_more",
+    ):
         seen.pop(menu, None)
     forged = _unseen_buttons(harness.scene.sig.id)
     forged |= dict.fromkeys(previews.SAVES_FOR, seen["action_save"])
@@ -152,10 +157,19 @@ _MEETING_ACTIONS = (
     "minutes_template",
     "meeting_link",
 )
+_IN_MINUTES_MENU = (
+    "edit_lists",
+    "upload",
+    "circulate",
+    "withdraw",
+    "versions",
+    "canvas",
+)
 _NOTES_ACTIONS = (
     *("keep_edits", "use_notes"),
     *("apply_change", "skip_change", "review_changes", "earlier_changes"),
     "finish_review",
+    "some_clusters",
     "keep_records",
     *(f"reading_{number}" for number in range(5)),
     *("save", "tick", "owner", "correct", "new_item", "meeting", "previous", "next"),
@@ -173,6 +187,10 @@ def _unseen_buttons(sig_id):
     values = {
         "sig_setup_move": str(sig_id),
         "home_join": "",
+        "notes_finish": f"{sig_id}:1:1",
+        **dict.fromkeys(ANSWERS, f"{sig_id}:token:0:status"),
+        "minutes_more": "minutes_versions 1:1",
+        **{f"minutes_{name}": "1:1" for name in _IN_MINUTES_MENU},
         "members_claim_continue": f"{sig_id}:kept_request@ab",
         **dict.fromkeys(("digest_pause", "digest_stop", "digest_resume"), str(sig_id)),
         "succession_page_before": f"{sig_id}:0",

@@ -5,6 +5,8 @@ from dataclasses import dataclass, field
 from datetime import date
 from enum import StrEnum
 
+from bot.domain.minutes.answers import UnclearRow
+
 MAX_ITEMS = 200
 MAX_GUESSES = 10
 MAX_ITEM_LENGTH = 1000
@@ -39,6 +41,7 @@ class ProposedDecision:
     selected: bool = True
     agenda_item: str = ""
     has_failed: bool = False
+    entry: str = field(default="", compare=False)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -52,6 +55,7 @@ class ProposedAction:
     ``row`` is its number in a table, or empty if the table has no numbers. ``due_text``
     and ``remark`` are the due date and the status as written. ``is_open`` means that
     the notes say so. ``is_suggestion`` means that it must not be preselected.
+    ``entry`` is its line or row in a template.
     """
 
     text: str
@@ -69,6 +73,8 @@ class ProposedAction:
     remark: str = field(default="", compare=False)
     is_open: bool = field(default=False, compare=False)
     is_suggestion: bool = False
+    entry: str = field(default="", compare=False)
+    comment: str = field(default="", compare=False)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -80,7 +86,7 @@ class ParsedNotes:
     ``replies`` are later messages in an email thread, which may correct the notes.
     ``approvals`` maps the references to approve to whether they are clearly marked,
     and ``refused`` are those marked with No. ``unread`` quotes a template's entries
-    that could not be read.
+    that could not be read, and ``unclear`` are those of them that can be asked about.
     """
 
     kind: TextKind = TextKind.NOTES
@@ -96,3 +102,4 @@ class ParsedNotes:
     approvals: Mapping[str, bool] = field(default_factory=dict, hash=False)
     refused: tuple[str, ...] = ()
     unread: tuple[str, ...] = ()
+    unclear: tuple[UnclearRow, ...] = ()

@@ -16,6 +16,7 @@ from bot.domain.minutes.approvals import Approval
 from bot.domain.minutes.drafts import OWN_DOWNLOAD, ImportedNotes, NotesDraft
 from bot.domain.minutes.imports import ImportedItem, NotesImport, NotesItemKind
 from bot.domain.minutes.notes.template.places import prepared_at
+from bot.domain.minutes.questions import answers_of
 from bot.domain.scheduling.planning import new_meeting, start_fields
 from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import UserUnitOfWork, command
@@ -74,6 +75,7 @@ def save(
         edited_items=tuple(_edited_decisions(draft)),
         has_statements=saved.is_new,
         replaced=saved.replaced,
+        answers=answers_of(draft),
         stated_on=draft.stated_on,
         attendance_read=draft.read_attendance,
         attendance_before=meeting.attendance,
@@ -111,7 +113,9 @@ def _result(
         is_posted=published.is_posted,
         is_held_back=published.has_unanswered_edits,
         is_attendance_only=draft.is_attendance_only,
-        unanswered=sum(bool(item.choices) for item in draft.items),
+        unanswered=sum(item.is_asked for item in draft.items) + len(draft.open_rows),
+        open_items=tuple(item for item in draft.items if item.is_asked),
+        open_rows=tuple(draft.open_rows.values()),
         replaced_edits=len(draft.correction.lost) if draft.correction else 0,
         approvals=(*decided, *_overlooked(draft)),
         **saved.counts,
@@ -208,7 +212,8 @@ def _edited_decisions(draft: NotesDraft) -> Iterator[ImportedItem]:
 def _imported_items(draft: NotesDraft, saved: SavedItems) -> Iterator[ImportedItem]:
     """Yield the items that came from the notes, as the notes had them."""
     for index, item in enumerate(draft.items):
-        if item.read and not (item.choices or item.is_done or draft.is_edit):
+        is_open = item.choices or (item.questions and not item.selected)
+        if item.read and not (is_open or item.is_done or draft.is_edit):
             numbers = saved.numbers.get(index, item.numbers)
             is_same_kind = item.is_decision == (
                 item.read.kind is NotesItemKind.DECISION

@@ -15,6 +15,7 @@ from bot.domain.minutes import MinutesFeedback, MinutesSource, edits, linking, o
 from bot.domain.minutes.candidates import link_options
 from bot.domain.minutes.corrections import as_written
 from bot.domain.minutes.drafts import (
+    LEFT_OUT,
     MAX_DECISION,
     NotesDraft,
     NotesItem,
@@ -27,6 +28,7 @@ from bot.domain.minutes.notes.actions import ActionReader
 from bot.domain.minutes.notes.parser import sentences_of
 from bot.domain.minutes.notes.parts import split_meetings
 from bot.domain.minutes.notes.people import NameRecogniser
+from bot.domain.minutes.questions import with_owner
 from bot.services.actions import common as action_common
 from bot.services.group import owners
 from bot.services.group.owners import SlackNames
@@ -98,18 +100,11 @@ def tick(
 def choose_owner(
     work: UserUnitOfWork, *, token: str, index: int, key: str
 ) -> NotesPreview:
-    """Resolve an ambiguous owner name."""
+    """Say who a missing owner is, or whom a name means."""
     draft = load(work, token)
-    item = draft.items[index]
-    if key in item.candidates:
-        item = replace(
-            item,
-            owners=(key, *item.owners),
-            candidates={},
-            edited=(*item.edited, "owners"),
-        )
-        item = linking.with_edited_owners(item, note_items.history_of(work, draft))
-    return _save_changed(work, draft.with_item(index, item))
+    if key == ALL_CLUSTERS or key in work.directory().names:
+        draft = with_owner(draft, index, key, note_items.history_of(work, draft))
+    return save_changed(work, draft)
 
 
 @command(Permission.WRITE_MINUTES)
@@ -125,7 +120,7 @@ def choose_link(
             if draft.text and draft.correction and history.earlier_version(number):
                 linked = as_written(linked)  # its line has any edits that are to stay
             draft = draft.with_item(index, linked)
-    return _save_changed(work, draft)
+    return save_changed(work, draft)
 
 
 @query(Permission.WRITE_MINUTES)
@@ -190,6 +185,9 @@ def edit_item(
     """Correct and tick an item; an index past the end adds one."""
     draft = load(work, token)
     form = FormReader(_with_sentence(work, draft, values, names or {}))
+    if form.raw("kind") == LEFT_OUT and draft.items[index:]:
+        item = replace(draft.items[index], selected=False, questions=(), choices={})
+        return save_changed(work, draft.with_item(index, item))
     kinds = [NotesItemKind.DECISION.value, NotesItemKind.ACTION.value]
     kind = NotesItemKind(form.choice("kind", kinds) or NotesItemKind.ACTION)
     text = form.line("text", MAX_DECISION, missing="Please enter the text.") or ""
@@ -203,7 +201,7 @@ def edit_item(
     if old and old.is_editable and old.is_decision == item.is_decision:
         item = old.with_edits(item.values)
     elif old and old.is_editable:
-        item = replace(item, read=old.read)
+        item = replace(item, read=old.read, entry=old.entry)
     is_new_status = status not in {None, item.stated_status} and not item.is_decision
     link = form.raw("link")
     if link and link != (old or item).link:
@@ -216,7 +214,7 @@ def edit_item(
         item = item.with_status(ActionStatus(status))
     if old is None or not old.is_editable:
         index = len(draft.items)
-    return _save_changed(work, draft.with_item(index, item))
+    return save_changed(work, draft.with_item(index, item))
 
 
 def _with_sentence(
@@ -356,7 +354,7 @@ def keep_for_undo(
     work: UserUnitOfWork, draft: NotesDraft, posted: MinutesSource
 ) -> None:
     """Keep a saved draft like an unsaved one, so that Undo can show it again."""
-    token = _undo_token(posted.meeting, posted.revision)
+    token = undo_token(posted.meeting, posted.revision)
     kept = replace(draft, token=token)
     draft_rows.save(work.session, work.sig.id, work.caller.person.id, kept)
 
@@ -366,7 +364,7 @@ def reopen(
 ) -> NotesPreview | None:
     """Return the preview that the caller saved as this version, unless it expired."""
     key = work.session, work.sig.id, work.caller.person.id
-    draft = draft_rows.find(*key, _undo_token(meeting, revision))
+    draft = draft_rows.find(*key, undo_token(meeting, revision))
     if draft is None:
         return None
     draft_rows.delete(*key, draft.token)
@@ -380,7 +378,8 @@ def reopen(
     return _save_and_preview(work, draft)
 
 
-def _undo_token(meeting: Meeting, revision: int) -> str:
+def undo_token(meeting: Meeting, revision: int) -> str:
+    """Return the token under which the draft of a saved version is kept."""
     return f"saved-{meeting.number}-{revision}"
 
 
@@ -498,7 +497,8 @@ def parse_held(
     return day or work.today
 
 
-def _save_changed(work: UserUnitOfWork, draft: NotesDraft) -> NotesPreview:
+def save_changed(work: UserUnitOfWork, draft: NotesDraft) -> NotesPreview:
+    """Store a draft whose items have changed, and return its preview."""
     history = note_items.history_of(work, draft, is_whole=False)
     return _save_and_preview(work, outcomes.describe(draft, history))
 

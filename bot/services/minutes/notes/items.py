@@ -1,6 +1,7 @@
 """Turn the decisions and actions found in notes into the items of a preview."""
 
 import re
+from collections import ChainMap
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
@@ -16,6 +17,8 @@ from bot.domain.minutes.notes import ParsedNotes, ProposedAction, statuses
 from bot.domain.minutes.notes.actions import read_due
 from bot.domain.minutes.notes.duplicates import distinct_text
 from bot.domain.minutes.notes.template.places import prepared_at
+from bot.domain.minutes.questions import with_questions
+from bot.domain.minutes.status_cells import with_remark, with_status_question
 from bot.services.group import owners
 from bot.services.group.unit_of_work import UnitOfWork
 from bot.services.minutes import approvals, statements
@@ -47,10 +50,12 @@ def propose(
     history = statements.load_history(work, meeting, draft.held_on)
     directory = work.directory()
     decisions = _decisions(parsed, meeting, earlier, history)
-    if parsed.approvals and any(
-        each.is_minutes for each in approvals.pending(work, draft.held_on)
+    approved = {ref: None for each in earlier if draft.text for ref in each.approved}
+    if parsed.approvals and (
+        approved
+        or any(each.is_minutes for each in approvals.pending(work, draft.held_on))
     ):
-        decisions = [_unless_approval(item) for item in decisions]
+        decisions = list(_without_approvals(decisions))
     dropped = list(_withdrawals(decisions, history)) if draft.text else []
     withdrawn = {item.numbers for item in dropped if item.selected}
     decisions = [item for item in decisions if item.numbers not in withdrawn]
@@ -62,34 +67,52 @@ def propose(
     )
     actions = [_action(each, index, directory, history) for each in dated]
     prepared = prepared_at(draft.text)
+    untouched = 0
     if parsed.is_template:
         rows = zip(parsed.actions, actions, strict=True)
-        actions = prefilled.mark(work, rows, history, prepared)
+        written = prefilled.mark(work, rows, history, prepared)
+        untouched = len(
+            {item.row for item in actions if item.row} - {item.row for item in written}
+        )
+        actions = written
     actions = [
         replace(item, selected=False)
         if _is_settled(item, draft, history, earlier)
         else item
         for item in linking.link_items(actions, history)
     ]
-    draft = replace(draft, items=(*decisions, *actions, *dropped))
+    draft = replace(draft, items=(*decisions, *actions, *dropped), untouched=untouched)
     draft = outcomes.describe(draft, history)
-    items = (conflicts.with_conflict(item, history) for item in draft.items)
-    if parsed.is_template:
-        items = (prefilled.without_guess(item, history, prepared) for item in items)
-    items = (conflicts.unless_repeated(item, history) for item in items)
-    approved = {ref: None for each in earlier if draft.text for ref in each.approved}
+    draft = _with_doubts(
+        replace(draft, is_template=parsed.is_template), history, earlier
+    )
     return replace(
         draft,
-        items=tuple(sorted(items, key=_position)),
-        is_template=parsed.is_template,
+        items=tuple(sorted(draft.items, key=_position)),
         approvals=tuple(
             approvals.propose(
                 work, draft.held_on, parsed.approvals, approved, parsed.refused
             )
         ),
         unread=parsed.unread,
+        unclear=parsed.unclear,
         basis=statement_rows.version(work.session, work.sig.id),
     )
+
+
+def _with_doubts(
+    draft: NotesDraft, history: History, earlier: Sequence[NotesImport]
+) -> NotesDraft:
+    """Point out what may be left over, and ask about what is unclear."""
+    items = (conflicts.with_conflict(item, history) for item in draft.items)
+    if draft.is_template:
+        prepared = prepared_at(draft.text)
+        items = (prefilled.without_guess(item, history, prepared) for item in items)
+    items = (conflicts.unless_repeated(item, history) for item in items)
+    answers = dict(ChainMap(*(dict(each.answers) for each in earlier)))
+    items = (with_questions(item, answers) for item in items)
+    draft = replace(draft, items=tuple(items), answers=answers)
+    return outcomes.describe(draft, history) if answers else draft
 
 
 def _decisions(
@@ -104,6 +127,7 @@ def _decisions(
             text=d.text,
             selected=d.selected,
             is_cancelled=d.has_failed,
+            entry=d.entry,
         )
         for d in parsed.decisions
     ]
@@ -112,10 +136,13 @@ def _decisions(
     return list(linking.link_repeated_decisions(decisions, history))
 
 
-def _unless_approval(item: NotesItem) -> NotesItem:
-    """Untick a new decision for which the preview has an approval of minutes."""
-    is_approval = not item.numbers and only_approves_minutes(item.text)
-    return replace(item, selected=False) if is_approval else item
+def _without_approvals(items: Sequence[NotesItem]) -> Iterator[NotesItem]:
+    """Leave it to the preview's approval to record that minutes are approved."""
+    for item in items:
+        if item.numbers or not only_approves_minutes(item.text):
+            yield item
+        elif not item.entry:
+            yield replace(item, selected=False)
 
 
 def up_to_date(work: UnitOfWork, draft: NotesDraft) -> NotesDraft:
@@ -148,7 +175,7 @@ def _position(item: NotesItem) -> tuple[bool, ...]:
     return (
         item.is_omitted,
         not item.is_editable,
-        not item.choices,
+        not item.is_asked,
         not item.is_decision,
         not (item.is_unread or item.warning or item.overruled_by or item.is_replaced),
         item.kind is NotesItemKind.CLOSED,
@@ -237,12 +264,15 @@ def _action(
         is_carried_forward=action.is_carried_forward and not action.is_done,
         is_review=action.is_review,
         agenda_item=action.agenda_item,
+        entry=action.entry,
     )
     if not statuses.is_plain(action.remark):
-        item = _with_remark(item, action.remark, index)
+        item = with_remark(item, action.remark, index)
     elif (day := history.blank.day) and (dated := re.search(r"\d.*", action.remark)):
         done_on = read_due(dated[0], day)
         item = replace(item, done_on=done_on if done_on and done_on <= day else None)
+    if action.entry and action.row is not None:
+        item = with_status_question(item, action, index)
     if any(map(str.isdigit, item.due_text)) and not (item.due or item.is_done):
         item = replace(item, is_unread=True)
     return replace(item, read=ImportedItem(kind=item.kind, read=item.values))
@@ -255,33 +285,3 @@ def _row(action: ProposedAction) -> str | None:
     reference = f"A-{action.number}"
     is_cited = reference in action.text and reference != action.text
     return reference if action.number and not is_cited else action.row
-
-
-def _with_remark(item: NotesItem, remark: str, index: OwnerIndex) -> NotesItem:
-    """Read which clusters a status such as "Done: PL, IT" is about."""
-    matches = [
-        (match, is_cancelled)
-        for names, is_cancelled in statuses.closers(remark)
-        for match in index.resolve_each(names)
-    ]
-    keys = {}
-    for match, is_cancelled in matches:
-        # Here "DE" is the country, even if it is also someone's initials.
-        clusters = [each for each in match.candidates if each.person is None]
-        meant = clusters or match.candidates
-        if len(meant) == 1 and meant[0].cluster:
-            keys[meant[0].cluster.key] = is_cancelled
-    if keys:
-        is_unread = len(keys) < len(matches) or statuses.says_more(remark)
-    elif item.is_open or item.is_carried_forward:
-        is_unread = statuses.may_close(remark) or any(map(str.isdigit, remark))
-    else:
-        is_unread = not item.is_done
-    return replace(
-        item,
-        is_unread=is_unread,
-        remark=remark,
-        closed_for=tuple(keys),
-        cancelled_for=tuple(key for key, is_cancelled in keys.items() if is_cancelled),
-        is_uncertain=item.is_done and not keys,
-    )

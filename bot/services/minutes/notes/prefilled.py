@@ -24,12 +24,14 @@ from bot.domain.minutes.imports import ImportedItem
 from bot.domain.minutes.models import NO_OWNER
 from bot.domain.minutes.notes import ProposedAction
 from bot.domain.minutes.notes.duplicates import DUPLICATE_SCORE, keywords, similarity
+from bot.domain.minutes.notes.statuses import may_close
 from bot.services.group import owners
 from bot.services.group.unit_of_work import UnitOfWork
 from storage.actions import statements as statement_rows
 
 # The time in a template has no fractions of a second.
 _PRECISION = timedelta(seconds=1)
+_IN_TABLE = "The table has a similar action."
 
 
 def mark(
@@ -66,17 +68,39 @@ def mark(
             for each in in_force(said)
         )
         marked = replace(item, prefilled=prefilled, is_fresh=is_fresh)
-        is_needed = bool(action.remark) or prefilled != ITEM_FIELDS
+        if prefilled != ITEM_FIELDS and not (
+            action.remark or may_close(action.comment)
+        ):
+            # The comment explains the other change.
+            marked = replace(marked, questions=(), is_unread=False)
+        is_needed = bool(action.remark or action.comment) or prefilled != ITEM_FIELDS
         earlier = history.earlier_version(numbers[0])
         if earlier and earlier.id <= max(ids):
             marked = _repeating(marked, earlier)
             is_needed = is_needed or not any(_is_twin(each, item) for each in added)
         if is_needed:
             items.append(marked)
+    return _with_added(items, added, history)
+
+
+def _with_added(
+    rows: Sequence[NotesItem], added: Sequence[NotesItem], history: History
+) -> list[NotesItem]:
+    """Append the new entries; one that repeats a row only if it says something else."""
+    items = list(rows)
     for item in added:
-        is_twice = any(_is_twin(item, other) for other in items)
-        suggestion = replace(item, selected=False, is_suggestion=True)
-        items.append(suggestion if is_twice else item)
+        twin = next((other for other in items if _is_twin(item, other)), None)
+        if twin is None:
+            items.append(item)
+            continue
+        own, theirs = (
+            {history.cluster_of.get(key, key) for key in each.owners}
+            for each in (item, twin)
+        )
+        if item.due not in {None, twin.due} or not own <= theirs:
+            items.append(
+                replace(item, selected=False, is_suggestion=True, warning=_IN_TABLE)
+            )
     return items
 
 
@@ -108,7 +132,7 @@ def without_guess(
         )
         is_about_it = each.read_text or each.action in item.numbers
         if each.is_in_force and is_earlier and is_same and is_about_it:
-            warning = f"This may be left over from M-{each.meeting}, so it's unticked."
+            warning = f"This may be left over from M-{each.meeting}."
             return replace(item, selected=False, is_suggestion=True, warning=warning)
     return item
 
@@ -185,4 +209,5 @@ def _prefilled(
 
 
 def _letters(text: str) -> str:
-    return letters_only(text).casefold()
+    # Earlier templates have "and" between all owners.
+    return letters_only(text.replace(" and ", " ")).casefold()

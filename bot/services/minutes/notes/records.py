@@ -50,7 +50,7 @@ def save_items(work: UserUnitOfWork, meeting: Meeting, draft: NotesDraft) -> Sav
             continue
         if not item.is_decision and outcomes.is_unmatched(item):
             is_listed = item.is_done or item.is_earlier or item.row is not None
-            if is_listed and not item.is_suggestion:
+            if is_listed and not (item.is_suggestion or item.questions):
                 added.append(next(outcomes.statements_of(item, history))[0])
         elif item.selected:
             if item.is_decision:

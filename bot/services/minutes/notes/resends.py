@@ -123,6 +123,7 @@ def read_again(
         new,
         approvals=tuple(approvals),
         token=old.token,
+        answers={**new.answers, **old.answers},
         revision=old.revision + 1,
         file_name=old.file_name,
         omissions=old.omissions,
@@ -138,7 +139,7 @@ def _with_choices(
     known = {change_key(item): item for item in previewed}
     for item in items:
         old = known.get(change_key(item), item)
-        if old.edited:
+        if old.edited or old.questions != item.questions:
             yield old
         elif old.is_conflict or item.is_conflict:  # the user didn't untick those
             yield item

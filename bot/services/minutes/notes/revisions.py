@@ -137,7 +137,12 @@ def compare(
     if lists.is_rewritten(body):  # it may state them in ways that are not recognised
         items = [item for item in items if item.is_editable]
     offers = tuple(each for each in new.approvals if each not in olds[-1].approvals)
-    draft = replace(draft, items=tuple(items), approvals=offers)
+    draft = replace(
+        draft,
+        items=tuple(items),
+        approvals=offers,
+        unclear=tuple(each for each in new.unclear if each not in olds[-1].unclear),
+    )
     history = note_items.history_of(work, draft)
     gone = _decisions(olds[-1].items) - _decisions(linked)
     unstated = (n for n in gone if not history.depends_on(history.decisions[n]))

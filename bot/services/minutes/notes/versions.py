@@ -161,7 +161,9 @@ class NewVersion:
 def printed_notes(draft: NotesDraft) -> str:
     """Return the part of a draft's text that goes into the minutes."""
     if draft.is_template:  # never empty, which would keep the earlier text
-        return written_text(normalise_spaces(draft.text), draft.unread) + "\n"
+        declined = (item.entry for item in draft.items if item.is_declined)
+        as_written = {*draft.unread, *declined}
+        return written_text(normalise_spaces(draft.text), as_written) + "\n"
     return draft.text
 
 

@@ -6,7 +6,6 @@ from collections.abc import Sequence
 from bot.domain.common import dates
 from bot.domain.common.folding import fold_aligned
 from bot.domain.group.owners import means_everyone
-from bot.domain.minutes.approvals import only_approves_minutes
 from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.actions import ActionReader
 from bot.domain.minutes.notes.models import ProposedAction
@@ -36,7 +35,7 @@ _DEBATE = r"discuss\w*|talk|agreed?|consensus|quorum|vot(?:e|ed|ing)"
 _NOT = r"not|\w+n't|(?:do|did|ca|could)nt|cannot"
 _NOT_YET = rf"no|{_NOT}|yet|to be|will|next|later|again|still|needs?|more"
 _NO_OUTCOME = (
-    rf"{vocabulary.NOTHING}|.*\?.*|\w+(?: or \w+)?"
+    rf"{vocabulary.NOTHING}|.*\?.*|.*:|\w+(?: or \w+)?"
     rf"|(?:see|same as|no time|not(?! to )|we did not|{PUT_OFF})\b.*"
 )
 _NO_TASK = (
@@ -63,7 +62,7 @@ def is_settled(decision: str) -> bool:
     text = pattern(_AGREED).sub("", folded)
     is_debated = mentions(_DEBATE, text) and mentions(_NOT_YET, text)
     is_open = is_debated or mentions(f"{PUT_OFF}|{_UNDECIDED}", text)
-    return not (is_open or only_approves_minutes(decision))
+    return not is_open
 
 
 def are_clear(

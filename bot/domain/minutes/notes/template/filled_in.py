@@ -3,11 +3,12 @@
 import re
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
-from itertools import zip_longest
 
 from bot.domain.actions.numbers import format_numbers, listed_numbers
 from bot.domain.common.folding import fold_aligned
 from bot.domain.group.owners import OwnerIndex
+from bot.domain.minutes.answers import UnclearRow
+from bot.domain.minutes.approvals import LAST_MINUTES, only_approves_minutes
 from bot.domain.minutes.notes import statuses, vocabulary
 from bot.domain.minutes.notes.actions import ActionReader, is_done
 from bot.domain.minutes.notes.duplicates import tell_apart
@@ -26,9 +27,15 @@ from bot.domain.minutes.notes.template import certainty, places
 from bot.domain.minutes.notes.template.places import Place, PlacedLine
 
 _YES = r"x+|y|yes|ja|oui|si|ok|1|\[x\]|[✓+]"
-_NO = r"|no?|non|nein|nee|0|absent|[-/]+"
+_NO = r"|no?|non|nein|nee|0|absent|[-/☐□]+"
 _APPROVED = rf"(?:{_YES}|approved|adopted|agreed)"
 _EMPTY = r"\W*(?:none|n/?a|nil|nothing|no (?:decision|action)s?)?\W*"
+_NONE = (
+    r"(?:none|(?:there were )?no (?:formal |new |further )?(?:decision|action)s?)"
+    r"(?: was| were)?(?: taken| made| needed| required| today| yet)*(?: ?[,(-].*)?"
+)
+_REMARK = r"(?:(?: ?[,;:.!(-]| (?:with|without|as|by|unanim)\w*\b)[^?]*)?"
+_ALL = re.compile(r"(?i)^all (?=done|complete|finished)")
 _MISTYPED = r"(?:de[cs]+i[cs]\w+|act?io?n)\b.+"
 _REFERENCE = re.compile(r"\b[MR]-\d{1,6}\b")
 # Stricter than `states_adoption`, because a match ticks the approval without asking.
@@ -41,7 +48,6 @@ _ACTION_ENTRY = re.compile(
 _DAY = re.compile(r"\b\d\d?(?: [^\W\d]{3}|[./]\d\d?[./\d]*)")
 _BRACKETED = re.compile(r"^\[([^]]+)\]$")
 _AGENDA_ITEM = re.compile(r"(?i)item \d\w*\W+(.{1,100})$")
-_MARKED = {Place.DECISION, Place.ACTION}
 _TICKED = {Place.ATTENDANCE, Place.APPROVAL}
 _HEADINGS = {Place.LABEL, Place.HEADING}
 
@@ -60,6 +66,7 @@ class FilledInReader:
         self._refused: list[str] = []
         self._agenda_item = ""
         self._unread: list[str] = []
+        self._unclear: list[UnclearRow] = []
 
     def _read_places(self, lines: Sequence[PlacedLine]) -> None:
         readers = {
@@ -70,7 +77,6 @@ class FilledInReader:
             Place.ACTION: self._action,
             Place.FINISHED: _is_untouched,
         }
-        above = Place.TITLE
         is_in_table = False
         marks = {
             cell
@@ -78,7 +84,7 @@ class FilledInReader:
             if line.place in _TICKED
             for cell in line.cells.values()
         }
-        for line, below in zip_longest(lines, lines[1:]):
+        for line in lines:
             is_read = True
             if line.place in _HEADINGS:
                 is_in_table = line.text in places.HINTS
@@ -88,19 +94,31 @@ class FilledInReader:
                 is_read = False  # beside ticks, an X may mean no
             elif line.place in _TICKED and "~~" in line.raw:
                 is_read = False
-            elif _runs_on(line, below):  # so it is only offered
-                is_read = readers[line.place](replace(line, place=Place.PROSE))
             elif line.place in readers:
                 is_read = readers[line.place](line)
-            elif line.place is Place.PROSE and above in _MARKED:
-                # It may be the entry, a second one or only a remark.
-                is_read = readers[above](line)
             elif line.place is Place.PROSE:  # beside a table, or a row without columns
                 is_entry = listed_numbers(line.text)[0] or _is(_MISTYPED, line.text)
                 is_read = not (is_in_table or is_entry)
             if not is_read:
                 self._unread.append(_quoted(line))
-            above = above if line.place is Place.PROSE else line.place
+                self._ask_about(line)
+
+    def _ask_about(self, line: PlacedLine) -> None:
+        """Note an unread row of attendance or approvals as a question."""
+        if line.place not in _TICKED or not line.cells:
+            return
+        subject, *cells = line.cells.values()
+        marks = (cell for cell in cells if cell and cell not in places.REPLIES)
+        row = UnclearRow(
+            subject="", entry=_quoted(line), written="; ".join(marks) or subject
+        )
+        if line.place is Place.APPROVAL and (reference := _REFERENCE.search(subject)):
+            self._approvals[reference[0]] = False
+            self._unclear.append(replace(row, subject=reference[0], is_approval=True))
+        elif line.place is Place.ATTENDANCE and self._group:
+            owner = self._group.resolve(subject).owner
+            if owner and owner.cluster:
+                self._unclear.append(replace(row, subject=owner.cluster.key))
 
     def read(self, lines: Sequence[PlacedLine], prose: ParsedNotes) -> ParsedNotes:
         """Return the entries, followed by what the ``prose`` suggests."""
@@ -109,12 +127,29 @@ class FilledInReader:
         for decision in self._decisions:
             if decision.selected and (adoption := _ADOPTION.fullmatch(decision.text)):
                 self._approvals.setdefault(adoption[1], True)
+            has_minutes = any(ref.startswith(LAST_MINUTES) for ref in self._approvals)
+            if (
+                only_approves_minutes(decision.text)
+                and decision.entry
+                and not has_minutes
+            ):
+                refs = _REFERENCE.findall(decision.text) or [LAST_MINUTES]
+                self._approvals |= dict.fromkeys(refs, decision.selected)
         for decision in self._decisions:  # "R-3 is not adopted after all"
             if vocabulary.mentions(
                 f"rejected|withdrawn|not|{certainty.PUT_OFF}", decision.text
             ):
                 doubted = self._approvals.keys() & _REFERENCE.findall(decision.text)
-                self._approvals |= dict.fromkeys(doubted, False)
+                for ref in sorted(filter(self._approvals.get, doubted)):
+                    self._approvals[ref] = False
+                    self._unclear.append(
+                        UnclearRow(
+                            subject=ref,
+                            entry=decision.entry,
+                            written=decision.text,
+                            is_approval=True,
+                        )
+                    )
         for decision in prose.decisions:
             self._add_decision(decision.text, is_certain=False)
         for action in prose.actions:
@@ -129,6 +164,7 @@ class FilledInReader:
             approvals=self._approvals,
             refused=tuple(self._refused),
             unread=tuple(self._unread),
+            unclear=tuple(self._unclear[:MAX_ITEMS]),
             is_template=True,
         )
 
@@ -163,19 +199,16 @@ class FilledInReader:
         subject, *answers = line.cells.values()
         answer = " ".join(answers).strip()
         reference = _REFERENCE.search(subject)
-        if reference is None:
+        if reference is None or not _SUBJECT.fullmatch(subject):
             return False
-        if not _SUBJECT.fullmatch(subject):
-            self._approvals[reference[0]] = False
-            return False
-        is_approved = _is(
-            rf"{_APPROVED}(?:,? {_APPROVED})?(?:,? unanimous\w*)?", answer
-        )
-        if answer:
+        is_approved = _is(rf"{_APPROVED}(?: {_APPROVED})?{_REMARK}", answer)
+        doubt = f"{vocabulary.RESERVATION}|{certainty.PUT_OFF}|not|once|provided"
+        is_approved &= not vocabulary.mentions(doubt, answer)
+        is_refused = _is(rf"{_NO}|(?:no|not yet|{certainty.PUT_OFF}){_REMARK}", answer)
+        if answer.strip("☐□"):
             self._approvals[reference[0]] = is_approved
-        if answer and _is(_NO, answer):
-            self._refused.append(reference[0])
-        return is_approved or _is(_NO, answer)
+            self._refused += [reference[0]] if is_refused else []
+        return is_approved or is_refused
 
     def _row(self, line: PlacedLine) -> bool:
         cells = dict(line.cells)
@@ -186,11 +219,13 @@ class FilledInReader:
         numbers, rest = listed_numbers(number)
         if not (text or numbers) or text[MAX_ITEM_LENGTH:]:
             return False
-        is_misplaced = not status and self._reader.read(text).is_done
+        comment = cells.pop(places.COMMENT, "")
+        if not status and (read := self._reader.read(text)).is_done:
+            comment = f"{read.remark} {comment}".strip()
+            text = read.text
         is_shifted = not numbers and not _is(r"(?:new|\S*\d\S*|\W*)", number)
         is_several = bool(_DAY.findall(due)[1:]) or (";" in who and ";" in text)
-        if is_misplaced or is_shifted or (is_several and not numbers):
-            return False
+        status = _ALL.sub("", status.strip("-\u2013 "))
         action = ProposedAction(
             text=text,
             owners=(who,) if who else (),
@@ -199,19 +234,25 @@ class FilledInReader:
             row=format_numbers(numbers) if numbers and not rest else number,
             remark=status or (STRUCK if line.is_struck else ""),
             is_done=is_done(status),
-            is_suggestion=" or " in who and not numbers,
+            is_suggestion=(is_shifted or is_several or " or " in who) and not numbers,
+            entry=_quoted(line),
+            comment=comment,
         )
-        self._add_action(statuses.with_status(action, statuses.status_of(status)))
+        self._add_action(statuses.with_status(action, _status_in(status)))
         return not any(cells.values())
 
     def _decision(self, line: PlacedLine) -> bool:
         if line.text[MAX_ITEM_LENGTH:]:
             return False
         entry = _DECISION_ENTRY.fullmatch(line.text)
-        if not _is(_EMPTY, line.text):
+        if not (line.is_struck or _is(f"{_EMPTY}|{_NONE}", line.text)):
             text = entry[1] if entry else line.text
-            is_certain = _is_certain(line) and bool(entry or certainty.is_settled(text))
-            self._add_decision(text.removesuffix("."), is_certain=is_certain)
+            is_certain = certainty.is_outcome(text) and bool(
+                entry or certainty.is_settled(text)
+            )
+            self._add_decision(
+                text.removesuffix("."), is_certain=is_certain, entry=line.text
+            )
         return True
 
     def _action(self, line: PlacedLine) -> bool:
@@ -221,35 +262,40 @@ class FilledInReader:
         if numbers and (entry := _ACTION_ENTRY.fullmatch(rest)):
             number = {places.ACTION_COLUMNS[0]: format_numbers(numbers)}
             return self._row(replace(line, cells=number | entry.groupdict("")))
-        if _is(_EMPTY, line.text):
+        if line.is_struck or _is(f"{_EMPTY}|{_NONE}", line.text):
             return True
         actions = self._reader.read_all(_BRACKETED.sub(r"\1", line.text))
         is_bare = self._reader.people.is_person(line.text)
-        if numbers or is_bare or not all(action.text for action in actions):
+        if is_bare or not all(action.text for action in actions):
             return False
         is_clear = certainty.are_clear(actions, line.text, self._reader)
+        is_certain = is_clear and certainty.is_outcome(line.text) and not numbers
         for action in actions:
-            is_certain = is_clear and _is_certain(line)
-            self._add_action(replace(action, is_suggestion=not is_certain))
-        return is_clear
+            self._add_action(
+                replace(action, is_suggestion=not is_certain, entry=line.text)
+            )
+        return True
 
-    def _add_decision(self, text: str, *, is_certain: bool) -> None:
+    def _add_decision(self, text: str, *, is_certain: bool, entry: str = "") -> None:
         for at, other in enumerate(self._decisions[:MAX_ITEMS]):
-            if is_certain and len({self._agenda_item, other.agenda_item} - {""}) > 1:
+            if entry and len({self._agenda_item, other.agenda_item} - {""}) > 1:
                 continue
-            if text == other.text or (not is_certain and text in other.text):
+            if text == other.text or (not entry and text in other.text):
                 selected = other.selected or is_certain
                 self._decisions[at] = replace(other, selected=selected)
                 return
         self._decisions.append(
             ProposedDecision(
-                text=text, selected=is_certain, agenda_item=self._agenda_item
+                text=text,
+                selected=is_certain,
+                agenda_item=self._agenda_item,
+                entry=entry,
             )
         )
 
     def _add_action(self, action: ProposedAction) -> None:
         texts = (other.text for other in self._actions[:MAX_ITEMS])
-        if not (action.is_suggestion and action.text in texts):
+        if action.entry or action.text not in texts:
             self._actions.append(action)
 
 
@@ -257,21 +303,17 @@ def _is(source: str, text: str) -> bool:
     return bool(vocabulary.pattern(source).fullmatch(fold_aligned(text).rstrip(".!")))
 
 
-def _runs_on(line: PlacedLine, below: PlacedLine | None) -> bool:
-    """Whether a marked entry's sentence may continue in the next paragraph."""
-    if line.place not in _MARKED or below is None or below.place is not Place.PROSE:
-        return False
-    return below.text[:1].islower() and not line.text.endswith(".")
-
-
 def _has_cross(line: PlacedLine) -> bool:
     answers = (places.ATTENDANCE_COLUMNS[2], places.APPROVAL_COLUMNS[1])
     return any(_is("x", line.cells.get(column, "")) for column in answers)
 
 
-def _is_certain(line: PlacedLine) -> bool:
-    is_marked = line.place in _MARKED and not line.is_struck
-    return is_marked and certainty.is_outcome(line.text)
+def _status_in(cell: str) -> str:
+    """Return a cell's status. Unlike "Done", "Dropped" holds whatever its reason."""
+    dropped = rf"({vocabulary.CANCELLED}) ?[,;:.(-]"
+    match = vocabulary.pattern(dropped).match(fold_aligned(cell))
+    status = match[1] if match else statuses.status_of(cell)
+    return "" if status == statuses.UNCLEAR else status
 
 
 def _is_untouched(line: PlacedLine) -> bool:
@@ -304,7 +346,7 @@ def written_text(text: str, unread: Collection[str] = ()) -> str:
     """
     kept: list[str] = []
     waiting: list[str] = []
-    for line in _with_used_labels(list(places.placed_lines(text))):
+    for line in places.placed_lines(text):
         if line.place in _HEADINGS:
             waiting = [f"\n# {_title(line)}"]
             if line.place is Place.HEADING:
@@ -322,17 +364,6 @@ def written_text(text: str, unread: Collection[str] = ()) -> str:
     return "\n".join(kept).strip()
 
 
-def _with_used_labels(lines: Sequence[PlacedLine]) -> Iterator[PlacedLine]:
-    """Turn an empty "Decision:" into text if something is written beneath it."""
-    for line, below in zip_longest(lines, lines[1:]):
-        is_empty = line.place in _MARKED and not line.text
-        if is_empty and below and below.place is Place.PROSE:
-            label = f"{line.place.name.title()}:"
-            yield PlacedLine(Place.PROSE, label, label)
-        else:
-            yield line
-
-
 def _written(line: PlacedLine, *, is_unread: bool) -> str:
     """Return what the minutes keep of a line."""
     if line.place is Place.ATTENDANCE and line.cells:
@@ -345,9 +376,11 @@ def _written(line: PlacedLine, *, is_unread: bool) -> str:
         Place.FINISHED: True,
         Place.APPROVAL: not any([*line.cells.values()][1:]),
     }
-    if is_blank.get(line.place) or (line.place in _MARKED and _is(_EMPTY, line.text)):
+    if is_blank.get(line.place) or (
+        line.place in places.ENTRIES and _is(_EMPTY, line.text)
+    ):
         return ""
-    if line.place in _MARKED and not line.is_struck:
+    if line.place in places.ENTRIES and not line.is_struck:
         return f"**{line.place.name.title()}:** {line.text}"
     return line.raw
 

@@ -12,12 +12,14 @@ from datetime import UTC, datetime
 from enum import Enum, auto
 
 from bot.domain.minutes.notes.lines import DELETED, NotesLine, read_row, split_lines
+from bot.domain.minutes.notes.models import MAX_ITEM_LENGTH
 from bot.domain.minutes.notes.tables import read_header
 
 # Templates that have been handed out contain these words, so they never change.
 ATTENDANCE_COLUMNS = ("Cluster", "Replied", "Present", "Apologies")
 APPROVAL_COLUMNS = ("For approval", "Approved?")
 ACTION_COLUMNS = ("No.", "Action", "Who", "Due", "Status")
+COMMENT = "Comment"
 FINISHED_COLUMNS = ("Finished", "By", "On")
 REPLIES = ("Will attend", "Maybe", "Can't attend", "No reply")
 ATTENDANCE = "Attendance"
@@ -29,6 +31,8 @@ UNAPPROVED = "Draft, not yet approved"
 PROPOSED = " (proposed)"
 FURTHER_ACTIONS = "Further actions appear under their agenda items."
 NOTHING_RECORDED = "Nothing was recorded under this item."
+SEE_ACTIONS = "See the action list below."
+NEXT_MEETING = "The next meeting is on {}."
 HINTS = {
     "": "[Fill in what applies, then send this file to Convenor in Slack.]",
     ATTENDANCE: "[Put an X under Present or Apologies. Add a row for anyone else.]",
@@ -46,7 +50,10 @@ _STAMP_FORMAT = "[Prepared %Y-%m-%d %H:%M:%S UTC]"
 
 _STAMP = re.compile(r"\[Prepared [\d: -]{19} UTC\]")
 _OWN_WORDS = "|".join(
-    map(re.escape, (*HINTS.values(), OUTCOME_HINT, FURTHER_ACTIONS, NOTHING_RECORDED))
+    map(
+        re.escape,
+        (*HINTS.values(), OUTCOME_HINT, FURTHER_ACTIONS, NOTHING_RECORDED, SEE_ACTIONS),
+    )
 )
 _HINT = re.compile(rf"[*_]?(?:{_OWN_WORDS}|{_STAMP.pattern})[*_]?")
 _BRACKET = re.compile(r"\\(?=[\[\]])")
@@ -59,7 +66,12 @@ _TITLE = re.compile(
     r"Minutes of M-\d+: |Date: \d\d? \w+ \d{4}$|.+, \d\d? \w+ \d{4}(?:\.$|, \d)"
     f"|{UNAPPROVED}$|Approved on .{{1,20}}$"
 )
-# As the printed minutes number a decision or action: "(recorded as A-7, due 3 May)".
+# What printing adds: "(A-7)" after a decision or action, and the last line.
+_PRINTED = re.compile(
+    r" \(\**[DA]-\d+(?:\**(?:,| to)(?:[^()]|\([^()]*\)){0,300})?\**\)|"
+    + NEXT_MEETING.format(r"\d\d? \w+ \d{4}")
+)
+# As earlier releases printed that number: "(recorded as A-7, due 3 May)".
 _NUMBER_TAG = re.compile(r" \(recorded as \**[DA]-\d(?:[^()]|\([^()]*\)){0,300}\)")
 # And the date that a new row was given: "| soon (recorded as 3 May 2027) |".
 _DATE_TAG = re.compile(r"(?<=[|\t])[^|\t]{1,200} \(recorded as (\d\d? \w+ \d{4})\)")
@@ -69,6 +81,17 @@ _ITEM = re.compile(r"(?i)[\s#*]*item \d{1,3}[a-z]?\b")
 _NOTES_LABEL = re.compile(r"^[\s*#]*Notes\**:\**")
 _MARKER = re.compile(r"(?i)(?:(decision)|action(?: point| item)?)s?(?: \d\d?)? ?:")
 _SECOND_MARKER = re.compile(r"(?<=\S) +(?=\**(?:Decision|Action|DECISION|ACTION)\**:)")
+# These end the entries under a label, since people add them below the last item.
+_OTHER_LABEL = re.compile(
+    r"(?i)(?:notes?|comments?|discussion|aob) ?:|(?:date of )?next (?:sig )?meeting ?:"
+    r"|(?:the )?(?:meeting|call) (?:was )?(?:closed|ended)"
+    r"|(?:minutes|notes)(?: \w+)? by"
+)
+# A line break between these words is inside a sentence.
+_BROKEN_SENTENCE = re.compile(
+    r"(?:,| (?:an?|the|to|of|for|at|by|with|and|or|be|will|that|from))\n"
+    r"|[^.]\n(?:and|but|only|if|unless|provided|by|until|with|which|because) "
+)
 _PREFIX = re.compile(r"[\W\d]*")
 
 
@@ -88,6 +111,7 @@ class Place(Enum):
     PROSE = auto()
 
 
+ENTRIES = {Place.DECISION, Place.ACTION}
 _TABLES = {
     ATTENDANCE_COLUMNS[2:]: Place.ATTENDANCE,
     APPROVAL_COLUMNS[:1]: Place.APPROVAL,
@@ -144,33 +168,83 @@ def prepared_at(text: str) -> datetime | None:
 
 def placed_lines(text: str) -> Iterator[PlacedLine]:
     """Yield each line with its place, without the hints and the empty rows."""
+    lines: list[PlacedLine] = []
+    for line in _placed_lines(_PRINTED.sub("", text) if is_printed(text) else text):
+        if lines and _continues(lines[-1], line):
+            start = lines.pop()
+            whole = f"{start.text} {line.text}"
+            lines.append(replace(start, raw=f"{start.raw} {line.text}", text=whole))
+        elif line.text or line.place is not Place.PROSE:
+            lines.append(line)
+    return iter(lines)
+
+
+def _continues(entry: PlacedLine, line: PlacedLine) -> bool:
+    is_plain = line.raw.strip() == line.text and not entry.text[MAX_ITEM_LENGTH:]
+    if not (entry.place in ENTRIES and line.place is entry.place and is_plain):
+        return False
+    return bool(_BROKEN_SENTENCE.search(f"{entry.text}\n{line.text}"))
+
+
+def _placed_lines(text: str) -> Iterator[PlacedLine]:
+    text = _BRACKET.sub("", text)
+    # In saved minutes each entry has its own label, and the notes have none.
+    has_labels = OUTCOME_HINT in text or bool(_COLUMNS.search(text))
     table = Place.PROSE
     columns: Sequence[str] = ()
     listed = Place.PROSE
     for index, (raw, line) in enumerate(_lines(text)):
         if line.cells and (header := _header(line.cells)):
             table, columns = header
+            listed = Place.PROSE
             yield PlacedLine(Place.HEADER, raw, line.text)
         elif line.cells and columns:
             cells = _by_column(columns, line.cells)
             yield PlacedLine(table, raw, line.text, cells, line.is_struck)
         elif index < _TITLE_LINES and _TITLE.match(line.text):
             yield PlacedLine(Place.TITLE, raw, line.text)
+        elif not line.text or (_OTHER_LABEL.match(line.text) and not line.level):
+            listed = Place.PROSE
+            yield PlacedLine(Place.PROSE, raw, line.text)
         else:
             placed = _paragraph(raw, line, listed)
-            if placed.place is Place.LABEL:
-                listed = _LABELS.get(line.text, Place.PROSE)
-            elif not placed.text:
-                listed = placed.place
-            elif not line.is_bullet or placed.place is Place.HEADING:
-                listed = Place.PROSE
+            if has_labels and listed in ENTRIES and placed.place is Place.PROSE:
+                placed = replace(placed, place=listed)
+            placed = _without_struck_words(placed)
+            listed = _place_below(placed, line, listed, has_labels=has_labels)
             if placed.place is not Place.PROSE:
                 columns = ()
             yield placed
 
 
+def _without_struck_words(line: PlacedLine) -> PlacedLine:
+    """Return the rest of an entry in which only some words are struck through."""
+    if not (line.is_struck and line.place in ENTRIES):
+        return line
+    kept = read_row(DELETED.sub("", line.raw)).text
+    if marker := _MARKER.match(kept):
+        kept = kept[marker.end() :].strip()
+    return PlacedLine(line.place, line.raw, kept) if kept.strip(".") else line
+
+
+def _place_below(
+    placed: PlacedLine, line: NotesLine, listed: Place, *, has_labels: bool
+) -> Place:
+    """Return the place of the unlabelled entries that follow a paragraph."""
+    if placed.place is Place.LABEL:
+        return _LABELS.get(line.text, Place.PROSE)
+    if not placed.text or (has_labels and placed.place in ENTRIES):
+        return placed.place
+    return (
+        listed if line.is_bullet and placed.place is not Place.HEADING else Place.PROSE
+    )
+
+
 def _lines(text: str) -> Iterator[tuple[str, NotesLine]]:
-    for whole in split_lines(_HINT.sub("", _BRACKET.sub("", text))):
+    """Yield each line as written and as read; the label "Notes:" is an empty one."""
+    for whole in split_lines(_HINT.sub("", text)):
+        if _NOTES_LABEL.match(whole):
+            yield "", NotesLine(text="")
         raw = _NOTES_LABEL.sub("", _NUMBER_TAG.sub("", whole))
         raw = _DATE_TAG.sub(r" \1", raw)
         parts = [raw]
@@ -217,9 +291,6 @@ def _paragraph(raw: str, line: NotesLine, listed: Place) -> PlacedLine:
     if marker := _MARKER.match(text):
         place = Place.DECISION if marker[1] else Place.ACTION
         text = text[marker.end() :].strip()
-        kept = read_row(DELETED.sub("", raw)).text.partition(":")[2].strip()
-        if "~~" in raw and kept.strip("."):  # only some words are struck through
-            return PlacedLine(place, raw, kept)
     elif _ITEM.match(raw) and not text.endswith("."):
         place = Place.LABEL if text.endswith(PROPOSED) else Place.HEADING
     elif text in _LABELS and not line.is_bullet:

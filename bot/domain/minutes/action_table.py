@@ -1,0 +1,106 @@
+"""The group's actions as they stood after a meeting, for the end of its minutes."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+
+from bot.domain.actions import ALL_CLUSTERS, ActionItem, ActionStatus
+from bot.domain.actions.statements import (
+    ActionCancelReason,
+    compute_action,
+    full_text,
+    origin_of,
+    owners_of,
+    unrecorded,
+)
+from bot.domain.common.text import series
+from bot.domain.minutes.history import History
+from bot.domain.minutes.models import ActionRow, MinutesSource
+
+_VOID = {ActionCancelReason.REPLACED, ActionCancelReason.OMITTED}
+_CLOSED = {ActionStatus.DONE: "Done", ActionStatus.CANCELLED: "Dropped"}
+
+
+def action_rows_of(
+    record: MinutesSource, history: History, names: Mapping[str, str]
+) -> Iterator[ActionRow]:
+    """Yield what was open, set or closed at the meeting, with all copies in one row."""
+    reported = {n for each in (*record.actions, *record.read_out) for n in each.numbers}
+    reported.update(each.action for each in history.own if each.action)
+    groups = defaultdict(list)
+    for number in sorted(history.actions):
+        action = _as_of_meeting(history.actions[number], record, history)
+        if action is not None and action.reason not in _VOID:
+            is_copy = action.owner in history.clusters and not action.co_owners
+            key = (action.title, action.meeting) if is_copy else number
+            groups[key].append(action)
+    for copies in groups.values():
+        if any(each.is_open or each.number in reported for each in copies):
+            yield from (_row(part, history, names) for part in _by_due_date(copies))
+
+
+def _as_of_meeting(
+    action: ActionItem, record: MinutesSource, history: History
+) -> ActionItem | None:
+    """Return an action without its later changes; None if it didn't exist yet."""
+    stored = history.by_action[action.number]
+    said = [*stored, *unrecorded(action, stored, history.parties)]
+    meeting = record.meeting.number
+    until = history.blank.at
+    origin = origin_of(said)
+    if origin and not origin.is_minuted and action.meeting == meeting:
+        # It was recorded with a button, and may have been completed for the minutes.
+        written_at = record.newest.made_at if record.newest else history.now
+        until = max(until, origin.at, written_at or until)
+    known = [each for each in said if each.at <= until or each.meeting == meeting]
+    return compute_action(action, known, history.parties) if origin_of(known) else None
+
+
+def _by_due_date(copies: Sequence[ActionItem]) -> Iterable[Sequence[ActionItem]]:
+    """Keep copies together unless those that are open are due on different days."""
+    if len({each.due_on for each in copies if each.is_open}) <= 1:
+        return [copies]
+    parts = defaultdict(list)
+    for each in copies:
+        parts[each.due_on].append(each)
+    return parts.values()
+
+
+def _row(
+    copies: Sequence[ActionItem], history: History, names: Mapping[str, str]
+) -> ActionRow:
+    numbers = tuple(each.number for each in copies)
+    said = [each for each in history.own if each.action in numbers]
+    action = next((each for each in copies if each.is_open), copies[0])
+    keys = [key for each in copies for key in owners_of(each)]
+    owner = series([*dict.fromkeys(names.get(key, "") for key in keys)])
+    if copies[1:] and set(keys) == set(history.clusters):
+        owner = "All clusters"
+    is_amended = {
+        "due": any(each.read_due not in {None, action.due_on} for each in said),
+        "owners": any({*each.read_owners} - {*keys, ALL_CLUSTERS} for each in said),
+    }
+    return ActionRow(
+        numbers=numbers,
+        text=full_text(action),
+        owner=owner or next((each.owner_text for each in said), ""),
+        due=action.due_on,
+        status=_status(copies, names),
+        written=frozenset(each.read_text for each in said if each.read_text),
+        amended=frozenset(filter(is_amended.get, is_amended)),
+        evidence=(action.evidence or "") if action.status is ActionStatus.DONE else "",
+    )
+
+
+def _status(copies: Sequence[ActionItem], names: Mapping[str, str]) -> str:
+    """Return the status of all copies, or else say who has closed theirs."""
+    owners = defaultdict(list)
+    for each in copies:
+        owners[_CLOSED.get(each.status, "Open")].append(names.get(each.owner or "", ""))
+    if len(owners) == 1:
+        return next(iter(owners))
+    parts = [
+        f"{label}: {', '.join(owners[label])}"
+        for label in _CLOSED.values()
+        if label in owners
+    ]
+    return "; ".join([*parts, "others open"] if "Open" in owners else parts)

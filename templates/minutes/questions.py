@@ -1,0 +1,171 @@
+"""The questions in a preview of notes, each with a button for every answer."""
+
+from collections.abc import Iterator
+from functools import partial
+
+from slack_sdk.models.blocks import (
+    ActionsBlock,
+    ButtonElement,
+    ExternalDataSelectElement,
+    InteractiveElement,
+)
+
+from bot.domain.actions import ALL_CLUSTERS
+from bot.domain.minutes.answers import Answer, Question, UnclearRow
+from bot.domain.minutes.approvals import Approval
+from bot.domain.minutes.drafts import ImportedNotes, NotesItem, NotesPreview
+from templates.common.messages import Content, button, row, truncate_list
+from templates.common.text import mrkdwn, truncate
+from templates.common.words import count, long_date
+from templates.minutes import preview_items
+from templates.minutes.buttons import AnswerButton, LinkButton
+from templates.minutes.preview_parts import NEW_ITEM, block_id, item_ref, menu
+
+OWNER = "notes_owner"
+SOME_CLUSTERS = "notes_some_clusters"
+LINKS = ("notes_link_none", "notes_link_1", "notes_link_2")
+ANSWERS = {f"notes_answer_{answer}": answer for answer in Answer}
+_ACTION_IDS = {answer: action_id for action_id, answer in ANSWERS.items()}
+_MAX_CANDIDATES = 5
+_MAX_QUOTE = 260
+_MAX_NAMES = 50
+_MAX_LEFT_OUT = 8
+_MISSING = {
+    Question.STATUS: "The status of",
+    Question.OWNER: "The owner of",
+    Question.DUE: "The due date of",
+}
+
+
+def about_item(view: NotesPreview, index: int, item: NotesItem) -> Content:
+    """Ask the first open question about an item."""
+    controls = list(_controls(view, index, item))
+    return (
+        item_question(view, item),
+        ActionsBlock(block_id=block_id(view, index, "answer"), elements=controls),
+    )
+
+
+def item_question(view: NotesPreview, item: NotesItem) -> str:
+    """Return the wording of the first open question about an item."""
+    title = truncate(mrkdwn(preview_items.title(item)), _MAX_QUOTE)
+    details = "\n".join(preview_items.lines(view, item))
+    if item.choices:
+        return _asking("Is this already on the action list?", details)
+    match item.questions[0]:
+        case Question.STATUS:
+            return _asking("Is this finished?", f"{title}: {_quoted(item.remark)}")
+        case Question.OWNER if item.written:
+            return _asking(f"Who is {_quoted(item.written)}?", title)
+        case Question.OWNER:
+            return _asking("Who will do this?", f"{title}\n{item.warning}".strip())
+        case Question.DUE:
+            return _asking("When is this due?", f"{title}: {_quoted(item.due_text)}")
+    if not (item.is_decision or item.warning):
+        details += f"\nYou wrote {_quoted(item.entry)}"
+    return _asking(f"{preview_items.tick_label(item)}?", details)
+
+
+def _asking(question: str, details: str) -> str:
+    return f":grey_question: *{question}*\n{details}"
+
+
+def _quoted(text: str) -> str:
+    return f"“{truncate(mrkdwn(text), _MAX_QUOTE)}”"
+
+
+def _controls(
+    view: NotesPreview, index: int, item: NotesItem
+) -> Iterator[InteractiveElement]:
+    if item.choices:
+        yield from _links(view, index, item)
+        return
+    question = item.questions[0]
+    answer = partial(_answer_button, view, index, question)
+    if question is Question.RECORD:
+        yield answer("Yes", Answer.YES)
+        yield answer("No", Answer.NO)
+        yield button("Edit", NEW_ITEM, item_ref(view, index))
+    elif question is Question.OWNER:
+        yield _owner_menu(item)
+        yield answer(
+            "Leave as it is" if item.outcome.owners else "No owner yet", Answer.YES
+        )
+        if not item.numbers:
+            yield answer("Not an action", Answer.NO)
+    elif question is Question.DUE:
+        day = item.outcome.due or (None if item.numbers else view.next_meeting)
+        yield answer(long_date(day) if day else "No date", Answer.YES)
+        yield button("Choose a date", NEW_ITEM, item_ref(view, index))
+    else:
+        yield from _statuses(view, index, item)
+
+
+def _statuses(
+    view: NotesPreview, index: int, item: NotesItem
+) -> Iterator[ButtonElement]:
+    answer = partial(_answer_button, view, index, Question.STATUS)
+    is_shared = len(item.numbers) > 1 or ALL_CLUSTERS in item.owners
+    yield answer("Done for all" if is_shared else "Done", Answer.DONE)
+    named = ", ".join(view.names.get(key, "") for key in item.named)
+    if 0 < len(named) <= _MAX_NAMES:
+        yield answer(f"Done except {named}", Answer.DONE_EXCEPT)
+        yield answer(f"Done only for {named}", Answer.DONE_FOR)
+    if is_shared:
+        yield button("Done for some…", SOME_CLUSTERS, item_ref(view, index))
+    yield answer("Still open", Answer.OPEN)
+    yield answer("Dropped", Answer.DROPPED)
+
+
+def _owner_menu(item: NotesItem) -> InteractiveElement:
+    label = "Select the owner"
+    if 0 < len(item.candidates) <= _MAX_CANDIDATES:
+        return menu(OWNER, label, item.candidates)
+    return ExternalDataSelectElement(
+        action_id=OWNER, placeholder=label, min_query_length=0
+    )
+
+
+def _links(view: NotesPreview, index: int, item: NotesItem) -> Iterator[ButtonElement]:
+    value = partial(LinkButton, sig_id=view.sig_id, token=view.draft.token, item=index)
+    for action_id, number in zip(LINKS[1:], item.choices, strict=False):
+        yield button(f"Same as A-{number}", action_id, value(number=number))
+    label = "Not on the list" if item.is_done or not item.text else "New action"
+    yield button(label, LINKS[0], value(number=0))
+
+
+def _answer_button(
+    view: NotesPreview, index: int, question: Question, label: str, answer: Answer
+) -> ButtonElement:
+    value = AnswerButton(
+        sig_id=view.sig_id, token=view.draft.token, item=index, question=question
+    )
+    return button(label, _ACTION_IDS[answer], value)
+
+
+def about_row(view: NotesPreview, index: int, unclear: UnclearRow) -> Content:
+    """Ask whether a cluster attended, or whether something was approved."""
+    answer = partial(_answer_button, view, index, Question.RECORD)
+    buttons = [answer("Yes", Answer.YES), answer("No", Answer.NO)]
+    if not unclear.is_approval:
+        name = truncate(preview_items.names(view, [unclear.subject]), _MAX_NAMES)
+        question = f"Was {name} present?"
+        buttons.append(answer("Sent apologies", Answer.APOLOGIES))
+    else:
+        question = f"{preview_items.approval_label(Approval(ref=unclear.subject))}?"
+    return _asking(question, f"You wrote {_quoted(unclear.written)}"), row(*buttons)
+
+
+def left_out(result: ImportedNotes) -> str:
+    """List what was not saved because its question is still open."""
+    if not result.unanswered:
+        return ""
+    lines = [
+        f"• {_quoted(each.entry.replace(' | ', ', '))}" for each in result.open_rows
+    ]
+    for item in result.open_items:
+        is_saved = item.selected and not item.choices
+        part = _MISSING.get(item.questions[0]) if is_saved else None
+        lines.append(f"• {part or 'The item'} {_quoted(preview_items.title(item))}")
+    lead = f":warning: With {count(result.unanswered, 'question')} open, I've left out:"
+    return "\n".join([lead, *truncate_list(lines, _MAX_LEFT_OUT)])

@@ -1,0 +1,194 @@
+"""Whatever is written in a template is applied, or asked about in one press."""
+
+import pytest
+
+from bot.domain.common.errors import NotFoundError
+from bot.services.actions import commands as actions
+from bot.services.minutes.notes import answers, drafts
+from templates.minutes import document
+
+from support.databases import stored
+from support.meetings.monthly_minutes import (
+    after,
+    after_first_minutes,
+    shown,
+    table,
+    write,
+)
+from support.meetings.saved_notes import NAMES
+
+pytestmark = pytest.mark.extended
+
+ROWS = (
+    "1 | Book a room | Anna Tamm | 1 June 2027 | Open",
+    "2 | Send the logos | All | 1 July 2027 | Open",
+)
+PIET = "T0PLAYGROUND.UOTHER"
+
+
+@pytest.fixture
+def group(database):
+    return after_first_minutes(database, table(*ROWS))
+
+
+def is_asked(view):
+    return ":grey_question:" in shown(view)
+
+
+def resume(group):
+    options = {"names": NAMES, "compose": document.compose}
+    draft = group.do(answers.resume, number=2, revision=1, **options)
+    return group.do(drafts.store, draft=draft)
+
+
+@pytest.mark.parametrize(
+    ("choice", "statuses"),
+    [
+        ("done", ["done", "done"]),
+        ("open", ["open", "open"]),
+        ("dropped", ["cancelled", "cancelled"]),
+        pytest.param("done_except", ["open", "done"], marks=pytest.mark.essential),
+        ("done_for", ["done", "open"]),
+    ],
+)
+def test_answer_about_a_status_applies_and_lasts(group, choice, statuses):
+    text = write(group.template(2), "A-2", 4, "Done except Lisbon")
+    group.confirm(group.reply(group.preview(2, text), choice))
+    assert group.statuses()[1:] == statuses
+
+    again = group.preview(2, after(text, "Notes", "It rained."))
+    group.confirm(again)
+    group.confirm(group.correct(2, "rained", "snowed"))
+
+    assert not is_asked(again)
+    assert group.statuses()[1:] == statuses
+
+
+def test_second_press_does_not_change_the_answer(group):
+    view = group.preview(2, write(group.template(2), "A-1", 4, "Submitted 25 May"))
+    group.reply(view, "done")
+    group.confirm(group.reply(view, "dropped"))
+
+    assert group.statuses()[0] == "done"
+
+
+def test_finished_action_raises_no_question(group):
+    text = write(group.template(2), "A-1", 4, "Submitted 25 May")
+    group.do(actions.complete, number=1)
+
+    assert not is_asked(group.preview(2, text))
+
+
+@pytest.mark.essential
+def test_open_questions_can_be_answered_after_saving(group):
+    text = write(group.template(2), "A-1", 4, "Submitted 25 May")
+    text = write(write(text, "Lisbon", 2, "late"), "Minutes of M-1", 1, "mostly")
+    text = after(text, "Action", "Order the signs\n\nPiet to call the lab")
+    result = group.confirm(group.preview(2, text))
+    assert (result.unanswered, len(group.actions())) == (4, 4)
+
+    view = resume(group)
+    for choice in ("yes", "yes"):
+        view = group.reply(view, choice)
+    view = group.do(drafts.choose_owner, token=view.draft.token, index=1, key=PIET)
+    result = group.confirm(group.reply(view, "done"))
+
+    assert (result.unanswered, result.done, result.actions) == (0, 1, 1)
+    assert result.record.meeting.attendance.present == ("pt",)
+    assert group.record(1).approval
+    assert not is_asked(group.preview(2, text))
+    with pytest.raises(NotFoundError, match="out of date"):
+        resume(group)
+
+
+def test_remark_under_an_action_stays_plain_text(group):
+    text = after(group.template(2), "Action", "Piet to call the lab\n\nIt was cold.")
+    group.confirm(group.reply(group.preview(2, text), "no"))
+
+    assert "(A-4)\n\nIt was cold." in group.printed(2)
+    assert not is_asked(group.preview(2, text))
+
+
+def test_unknown_name_is_asked_about_once(group):
+    entries = "Kasia to call the lab\n\nKasia to order the signs"
+    view = group.preview(2, after(group.template(2), "Action", entries))
+    group.confirm(
+        group.do(drafts.choose_owner, token=view.draft.token, index=0, key=PIET)
+    )
+
+    group.save(3, after(group.template(3), "Action", "Kasia to pay the bill"))
+
+    assert [action.owner for action in group.actions()[3:]] == [PIET] * 3
+
+
+def test_stranger_cannot_be_made_an_owner(group):
+    view = group.preview(2, after(group.template(2), "Action", "Order the signs"))
+
+    assert is_asked(
+        group.do(drafts.choose_owner, token=view.draft.token, index=0, key="x")
+    )
+
+
+def test_entry_can_be_left_out_for_good(group):
+    text = after(group.template(2), "Decision", "We buy a van")
+    group.confirm(group.edit_item(group.preview(2, text), kind="none"))
+
+    assert ":grey_question:" not in group.save(2, text)
+    assert not group.decisions()
+
+
+def test_decision_to_approve_the_minutes_approves_them(group):
+    group.save(2, after(group.template(2), "Decision", "Minutes approved"))
+
+    assert group.record(1).approval
+    assert not group.decisions()
+
+
+def test_ordinary_month_fits_one_message(group):
+    entries = "\n\n".join(f"Piet to visit ward {number}A" for number in range(25))
+
+    assert "Showing items" not in shown(
+        group.preview(2, after(group.template(2), "Action", entries))
+    )
+
+
+@pytest.mark.essential
+def test_minutes_end_with_the_actions_as_of_their_meeting(group):
+    text = write(group.template(2), "A-1", 4, "Done - no photos allowed")
+    text = write(write(text, "A-2", 4, "Done: EE"), "A-2", 5, "As SVG")
+    view = group.preview(2, after(text, "Action", "Piet to call the lab by 3 May"))
+    group.confirm(group.edit_item(view, 0, due="2027-05-09"))
+    group.do(actions.complete, number=4)
+    group.save(3, "Action: Anna to pay the bill\n\nA-2 done")
+
+    notes, ending = group.printed(2).split("## Action list")
+
+    assert "by 3 May (A-4, now due 9 May 2027)" in notes
+    assert "|" not in notes
+    assert ending.replace(" Health Cluster", "").split("\n")[4:] == [
+        "| A-1 | Book a room | Tallinn | 1 June 2027 | Done | no photos allowed |",
+        "| A-2 to A-3 | Send the logos | All clusters | 1 July 2027 "
+        "| Done: Tallinn; others open | As SVG |",
+        "| A-4 | Call the lab | Lisbon | 9 May 2027 | Open |  |",
+        "",
+        "The next meeting is on 12 March 2027.",
+    ]
+
+
+def test_typed_row_without_a_record_is_still_printed(group):
+    group.save(2, table("9 | Pay the bill | Anna | 1 May | Done"))
+
+    assert "| Pay the bill | Anna | 1 May | Done | Not on" in group.printed(2)
+
+
+@pytest.mark.parametrize(
+    ("kind", "header"),
+    [("action_review", "| No."), ("minutes_approval", "| For approval")],
+)
+def test_table_stands_under_its_agenda_item(group, kind, header):
+    stored.update(group.database, "agenda_item", {"kind": kind})
+    text = group.template(2)
+
+    assert header in text.partition("## Item 1")[2].partition("**Notes")[0]
+    draft = group.preview(2, text).draft
+    assert draft.items + draft.unread == ()
