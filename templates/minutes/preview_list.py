@@ -24,11 +24,11 @@ from templates.minutes.preview_parts import NEW_ITEM, block_id, item_ref, menu, 
 CORRECT = "notes_correct"
 # The most items with a control of their own; a message has at most 50 blocks.
 PAGE_SIZE = 12
-_MAX_LINES = 60
-# A message has at most 13,000 characters. These are the estimates that pages rest on.
-_ROOM = 11_500
-_LENGTH_OF_CONTROLS = 350
-_LENGTH_OF_OPTION = 50
+# A message has at most 13,000 characters of JSON. Pages rest on these estimates.
+_ROOM = 10_500
+_LENGTH_OF_QUESTION = 1000
+_LENGTH_OF_CHECKBOX = 520
+_LENGTH_OF_OPTION = 125
 _MAX_ROWS = 3
 _MAX_APPROVALS = 10
 _MAX_TITLE = 100
@@ -39,27 +39,30 @@ _MAY_NOT_APPROVE = "Only the chair and the secretariat can record this approval.
 def pages_of(view: NotesPreview, other_text: int) -> list[range]:
     """Return the items' indexes by page, given the length of the rest of a message."""
     draft = view.draft
-    others = len(draft.approvals[:_MAX_APPROVALS]) + min(
-        len(draft.open_rows), _MAX_ROWS
-    )
-    others += len(view.suggestions[:_MAX_ROWS])
+    rows = min(len(draft.open_rows), _MAX_ROWS) + len(view.suggestions[:_MAX_ROWS])
+    approvals = len(draft.approvals[:_MAX_APPROVALS])
+    length = other_text + rows * _LENGTH_OF_QUESTION
+    length += approvals * (_LENGTH_OF_CHECKBOX + _MAX_TITLE)
+    controls = rows + approvals
     starts = [0]
-    controls = others
-    length = other_text + others * _LENGTH_OF_CONTROLS
     for index, item in enumerate(draft.items):
         has_control = item.is_asked or _has_checkbox(view, item)
-        text = (
-            questions.item_question(view, item) if item.is_asked else _text(view, item)
-        )
-        own = len(text) + _LENGTH_OF_OPTION + has_control * _LENGTH_OF_CONTROLS
-        is_full = length + own > _ROOM or controls + has_control > PAGE_SIZE
-        if (is_full and index) or index - starts[-1] == _MAX_LINES:
+        own = _length(view, item)
+        if index and (length + own > _ROOM or controls + has_control > PAGE_SIZE):
             starts.append(index)
             controls = 0
             length = other_text
         controls += has_control
         length += own
     return [range(*pair) for pair in pairwise([*starts, len(draft.items)])]
+
+
+def _length(view: NotesPreview, item: NotesItem) -> int:
+    if item.is_asked:
+        text = questions.item_question(view, item)
+        return len(text) + _LENGTH_OF_OPTION + _LENGTH_OF_QUESTION
+    checkbox = _LENGTH_OF_CHECKBOX if _has_checkbox(view, item) else 0
+    return len(_text(view, item)) + _LENGTH_OF_OPTION + checkbox
 
 
 def asked(view: NotesPreview, page: range) -> Iterator[Content]:
@@ -140,6 +143,7 @@ def _is_repetition(item: NotesItem) -> bool:
         item.ended or item.is_replaced or (item.closed_as and not item.is_done)
     )
     is_left_over = item.is_decision and item.result
+    is_noted = is_noted or item.with_own_date
     return item.is_unchanged and not (is_noted or is_disputed or is_left_over)
 
 

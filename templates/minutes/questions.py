@@ -58,7 +58,9 @@ def item_question(view: NotesPreview, item: NotesItem) -> str:
         case Question.OWNER if item.written:
             return _asking(f"Who is {_quoted(item.written)}?", title)
         case Question.OWNER:
-            return _asking("Who will do this?", f"{title}\n{item.warning}".strip())
+            return _asking(
+                "Who will do this?", f"{_quoted(item.entry)}\n{item.warning}".strip()
+            )
         case Question.DUE:
             return _asking("When is this due?", f"{title}: {_quoted(item.due_text)}")
     if not (item.is_decision or item.warning):
@@ -71,7 +73,7 @@ def _asking(question: str, details: str) -> str:
 
 
 def _quoted(text: str) -> str:
-    return f"“{truncate(mrkdwn(text), _MAX_QUOTE)}”"
+    return f"“{truncate(mrkdwn(text.replace(' | ', ', ')), _MAX_QUOTE)}”"
 
 
 def _controls(
@@ -160,9 +162,7 @@ def left_out(result: ImportedNotes) -> str:
     """List what was not saved because its question is still open."""
     if not result.unanswered:
         return ""
-    lines = [
-        f"• {_quoted(each.entry.replace(' | ', ', '))}" for each in result.open_rows
-    ]
+    lines = [f"• {_quoted(each.entry)}" for each in result.open_rows]
     for item in result.open_items:
         is_saved = item.selected and not item.choices
         part = _MISSING.get(item.questions[0]) if is_saved else None

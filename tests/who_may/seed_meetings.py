@@ -109,6 +109,9 @@ def _add_notes_drafts(scene):
             drafts.save(
                 session, scene.sig.id, member.person.id, make_notes_draft(scene)
             )
+            saved = f"saved-{scene.ids.circulated_meeting}-2"
+            kept = replace(make_notes_draft(scene), token=saved)
+            drafts.save(session, scene.sig.id, member.person.id, kept)
             places.save_review(session, member.person.id, review)
 
 
@@ -175,6 +178,14 @@ def _circulate(scene):
         text=scene.mark("It was different"),
     )
     ids.correction = correction.feedback.id
+    ids.answered = scene.do(
+        minutes.suggest_correction,
+        "member",
+        number=number,
+        nonce="answered",
+        text="A typo",
+    ).feedback.id
+    scene.do(minutes.resolve_correction, "chair", answer_id=ids.answered)
     _mark_first_version_as_imported(scene, number)
 
 

@@ -198,7 +198,7 @@ RULES: Table = {
         requires(
             WRITE,
             arguments=by_number(
-                "circulated_meeting", revision=1, names={}, compose=compose
+                "circulated_meeting", revision=2, names={}, compose=compose
             ),
         ),
     ),

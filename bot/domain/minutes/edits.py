@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from bot.domain.minutes import lists
 from bot.domain.minutes.ancestry import Restored, ancestry_of
-from bot.domain.minutes.imports import ImportedItem
+from bot.domain.minutes.imports import ImportedItem, NotesImport
 from bot.domain.minutes.models import (
     LATER_ADDITIONS,
     MinutesSource,
@@ -146,9 +146,14 @@ def last_applied(versions: Sequence[MinutesVersion]) -> list[str]:
             continue
         if notes and notes.has_unanswered_edits:
             applied.append(notes.composed or version.body)
-        elif notes or is_from_notes(version):
+        elif is_from_notes(version) or (notes and _has_saved_records(notes)):
             applied = [version.body]
     return applied
+
+
+def _has_saved_records(notes: NotesImport) -> bool:
+    """Whether an import is more than the note of what a withdrawal took back."""
+    return notes.is_edit or notes.has_changes or not notes.is_undone
 
 
 def edited_items(versions: Sequence[MinutesVersion]) -> tuple[ImportedItem, ...]:

@@ -3,7 +3,7 @@
 import operator
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import astuple, dataclass, replace
+from dataclasses import astuple, dataclass, field, replace
 from datetime import date, datetime
 
 from bot.domain.actions import ActionItem, ActionStatus
@@ -185,8 +185,8 @@ class MinutesSource:
     listed: frozenset[str] = frozenset()
     was_posted: bool = False
     corrects: MinutesVersion | None = None
-    action_table: tuple[ActionRow, ...] | None = None
-    next_meeting: date | None = None
+    action_table: tuple[ActionRow, ...] | None = field(default=None, compare=False)
+    next_meeting: date | None = field(default=None, compare=False)
 
     @property
     def newest(self) -> MinutesVersion | None:

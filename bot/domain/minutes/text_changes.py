@@ -52,7 +52,9 @@ def carry_over(
         typed = range(span.new_start, span.new_end)
         missing = [index for index in typed if new.texts[index] not in added]
         if at is None:
-            lost += [_change(span, old, new)] if missing or not typed else []
+            remains = any(map(target.counts.get, old.texts[span.start : span.end]))
+            is_in_text = typed and not (missing or remains)
+            lost += [] if is_in_text else [_change(span, old, new)]
             continue
         end = at + span.end - span.start
         lines[at:end] = [""] * (end - at)

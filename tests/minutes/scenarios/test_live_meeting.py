@@ -162,7 +162,7 @@ def approve_minutes(slack, chair):
     edit_section(
         slack, chair, card, "Estonia shows", "## Notes\n\nLatvia shows the figures."
     )
-    slack.wait_until(lambda: messages_with(chair, CHANNEL, "Saved as version 2"))
+    save_changes(slack, chair, "have been posted")
     chair.press(card, "Mark as resolved")
     slack.wait_until(lambda: messages_with(chair, CHANNEL, "Marked as resolved."))
     chair.press(show_minutes(slack, chair), "Approve")
@@ -172,10 +172,18 @@ def approve_minutes(slack, chair):
 
 def edit_section(slack, person, card, words, text):
     """Replace the section that contains ``words``."""
-    person.press(card, "Edit")
+    person.press(card, "minutes_edit")
     wait_for_modal(slack, person)
     fill(slack, person, {block_with(person, words): text, "reason": "Corrected"})
     assert person.submit().errors == {}
+
+
+def save_changes(slack, person, answer="have been saved"):
+    slack.wait_until(lambda: messages_with(person, CHANNEL, "Check the changes"))
+    person.press(
+        messages_with(person, CHANNEL, "Check the changes")[-1], "Save changes"
+    )
+    slack.wait_until(lambda: messages_with(person, CHANNEL, answer))
 
 
 def block_with(person, words):
@@ -190,7 +198,7 @@ def test_concurrent_editors_both_keep_their_text(slack, convenor, people):
     run_command(slack, chair, "/meeting", "end", "has ended")
     cards = [show_minutes(slack, person) for person in (chair, other)]
     for person, card in zip((chair, other), cards, strict=True):
-        person.press(card, "Edit")
+        person.press(card, "minutes_edit")
         wait_for_modal(slack, person)
         fill(
             slack,
@@ -198,7 +206,7 @@ def test_concurrent_editors_both_keep_their_text(slack, convenor, people):
             {block_with(person, "## Notes"): f"## Notes\n\nBy {person.id}."},
         )
     chair.submit()
-    slack.wait_until(lambda: messages_with(chair, CHANNEL, "Saved as version 1"))
+    save_changes(slack, chair)
 
     other.submit()
 
@@ -207,10 +215,10 @@ def test_concurrent_editors_both_keep_their_text(slack, convenor, people):
     assert "By UCHAIR." in blocks
     assert "By UOTHER." in blocks
     assert other.submit().errors == {}
-    slack.wait_until(lambda: messages_with(other, CHANNEL, "Saved as version 2"))
+    save_changes(slack, other)
     card = show_minutes(slack, other)
     assert "By UOTHER." in str(card.blocks)
-    other.press(card, "Versions")
+    other.choose(card, "minutes_more", "Versions")
     slack.wait_until(lambda: messages_with(other, CHANNEL, "Versions of the minutes"))
     other.press(messages_with(other, CHANNEL, "Versions of the minutes")[-1], "Restore")
     slack.wait_until(lambda: messages_with(other, CHANNEL, "Restored as"))
@@ -229,13 +237,13 @@ def test_minutes_export_as_files_and_canvas(slack, people):
     chair.press(card, "Download")
     slack.wait_until(lambda: file_extensions(slack) >= {".md", ".html"})
     slack.installation.scopes |= {"canvases:write"}
-    chair.press(card, "Create canvas")
+    chair.choose(card, "minutes_more", "Create canvas")
     slack.wait_until(lambda: messages_with(chair, CHANNEL, "I've created a canvas"))
     (canvas,) = slack.workspace.canvases.values()
     assert canvas["access"] == {"UCHAIR": "read"}
     assert canvas["markdown"].startswith("# Minutes of M-1")
     slack.installation.scopes -= {"canvases:write"}
-    chair.press(card, "Create canvas")
+    chair.choose(card, "minutes_more", "Create canvas")
     slack.wait_until(lambda: messages_with(chair, CHANNEL, "send you files instead"))
 
 
@@ -248,15 +256,16 @@ def file_extensions(slack):
 def test_minutes_are_uploaded_as_file(slack, people):
     _, _, chair, _ = people
     start_meeting(slack, chair)
-    chair.press(show_minutes(slack, chair), "Upload text")
+    chair.choose(show_minutes(slack, chair), "minutes_more", "Upload text")
     wait_for_modal(slack, chair)
 
     text = b"# Minutes\n\nWritten at home."
     fill(slack, chair, {"file": [chair.new_file("minutes.md", text)]})
     assert chair.submit().errors == {}
 
-    slack.wait_until(lambda: messages_with(chair, CHANNEL, "Saved as version 1"))
+    save_changes(slack, chair)
     assert "Written at home." in str(show_minutes(slack, chair).blocks)
+    run_command(slack, chair, "/meeting", "start", "M-1 is in progress")
 
 
 @pytest.mark.slow

@@ -136,10 +136,12 @@ def test_correction_can_be_resolved_between_preview_and_saving(group):
     assert states(group) == ("approved", "adopted")
 
 
-def test_refused_or_contradicted_approval_is_shown_unticked(group):
+def test_refused_approval_is_unticked_and_a_contradicted_one_asked(group):
     text = marked(group).replace(MARKED, "| No |", 1) + "\nDecision: R-1 is not adopted"
 
-    assert group.save(2, text).count("it stays open") == 2
+    preview = group.save(2, text)
+
+    assert (preview.count("it stays open"), preview.count("Adopt R-1?")) == (1, 1)
     assert states(group) == ("circulated", "proposed")
 
 

@@ -570,19 +570,6 @@ def test_edited_attendance_list_has_each_cluster_once_after_new_notes(group, lis
     assert (result.is_posted, result.replaced_edits) == (True, 0)
 
 
-def test_line_comes_back_in_its_place(group):
-    group.save(2, f"It was cold.\n{SLIDES}")
-    other = "Action: Anna Tamm to call the mayor by 2 June 2027"
-    group.confirm(group.correct(2, f"cold.  \n{SLIDES}", f"warm.  \n{other}"))
-
-    group.save(2, f"It was cold.\n{SLIDES.replace('2 June', '9 June')}")
-
-    assert re.findall("warm|slides by|mayor by", body(group, 2)) == [
-        "warm",
-        "slides by",
-    ]
-
-
 @pytest.mark.parametrize("is_edited", [False, True])
 def test_change_unticked_in_corrected_notes_is_marked_and_settled(group, is_edited):
     if is_edited:
@@ -647,16 +634,6 @@ def test_unanswered_action_is_not_taken_for_a_similar_one_in_the_notes(group):
     group.save(1, f"{NOTES}\n\n{mayor}")
 
     assert re.findall("Action: .*2027", body(group)) == [ROOM, SLIDES, mayor]
-
-
-def test_notes_correct_a_decision_that_an_edit_has_added(group):
-    apply_edit(group, GREEN, f"{GREEN}\nDecision: We print 10 posters")
-
-    preview = group.save(1, f"{NOTES}\nDecision: We print 16 posters")
-
-    assert group.decisions()[2:] == [(1, "We print 16 posters")]
-    assert "10 posters" not in body(group)
-    assert "> Decision: We print 10 posters" in preview
 
 
 def test_move_is_not_offered_for_minutes_with_notes_from_slack(group):

@@ -91,7 +91,7 @@ def test_restoring_withdrawn_minutes_restores_their_records(group):
     group.withdraw(1)
     withdrawn = records()
 
-    group.do(restorations.restore, number=1, revision=3)
+    group.do(restorations.restore, number=1, revision=2)
 
     assert records() == before
     group.withdraw(1)
@@ -110,7 +110,7 @@ def test_updating_records_keeps_an_edit_to_the_attendance(group):
 def test_status_that_is_not_applied_is_pointed_out(group, status):
     text = shown(group.preview(2, table(ROOM.replace("Open", status))))
 
-    assert "Please check the status or date of item 1" in text
+    assert "Please check the status or date of 1 item" in text
 
 
 def test_struck_through_row_is_pointed_out(group):
@@ -265,7 +265,7 @@ def test_undo_takes_back_an_edit_together_with_its_effects(group):
     _, preview = group.undo(1)
 
     assert (group.record(1).newest, group.decisions()) == before
-    assert preview is None
+    assert "a bus" in preview.draft.correction.body
 
 
 def test_preview_after_undo_keeps_its_ticks(group):
@@ -355,12 +355,12 @@ def test_leftover_decision_is_not_recorded_again_unasked(group, text):
 def test_copy_without_its_lists_keeps_no_printed_numbers(group):
     printed = group.printed(1)
     copy = printed[printed.index("Decision:") :]
-    assert "Book a room (recorded as" in copy
+    assert "Buy a van (D-1)" in copy
 
     group.save(2, copy)
 
     assert group.actions()[0].title == "Book a room"
-    assert "(recorded as" not in group.record(2).newest.body
+    assert "(D-1)" not in group.record(2).newest.body
 
 
 def test_own_attendance_replaces_the_untouched_list_of_a_copy(group):

@@ -167,8 +167,10 @@ def test_minutes_end_with_the_actions_as_of_their_meeting(group):
     assert "|" not in notes
     assert ending.replace(" Health Cluster", "").split("\n")[4:] == [
         "| A-1 | Book a room | Tallinn | 1 June 2027 | Done | no photos allowed |",
-        "| A-2 to A-3 | Send the logos | All clusters | 1 July 2027 "
-        "| Done: Tallinn; others open | As SVG |",
+        (
+            "| A-2 to A-3 | Send the logos | All clusters | 1 July 2027 "
+            "| Done: Tallinn; others open | As SVG |"
+        ),
         "| A-4 | Call the lab | Lisbon | 9 May 2027 | Open |  |",
         "",
         "The next meeting is on 12 March 2027.",

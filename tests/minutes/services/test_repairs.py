@@ -137,7 +137,7 @@ def test_move_does_not_guess_where_earlier_versions_belong(group):
         group.move(1, 2, earlier="")
 
 
-def test_move_leaves_earlier_edits_with_their_meeting(group):
+def test_move_takes_the_text_whole(group):
     group.confirm(group.correct(1, FEE, f"{FEE}\n\nDecision: We buy a van"))
     group.save(1, JANUARY.replace("Anna Tamm", "Piet Sousa"))
     assert group.edit(1, "Meeting of", "Call of") is None
@@ -145,7 +145,7 @@ def test_move_leaves_earlier_edits_with_their_meeting(group):
     group.move(1, 2)
 
     assert "We buy a van" in group.record(1).newest.body
-    assert "We buy a van" not in group.record(2).newest.body
+    assert "We buy a van" in group.record(2).newest.body
     assert "Call of" in group.record(2).newest.body
 
 

@@ -153,10 +153,10 @@ def test_disputed_decision_is_pointed_out_and_never_mixed(group, text):
 
     preview = group.save(1, JANUARY.replace("450", "475") + table(ROOM))
 
-    assert "Which version should apply" in preview
-    assert group.misquotes(1) == ["Decision: Raise the fee to EUR 475"]
+    assert "aren't carried over" in preview
+    assert text in preview
     assert "Decision: Raise the fee to EUR 475\n" in group.record(1).newest.body
-    assert group.decisions() == [(1, text)]
+    assert group.decisions() == [(1, "Raise the fee to EUR 475")]
 
 
 @pytest.mark.parametrize("text", [None, "Charge less"])

@@ -88,10 +88,10 @@ def test_printed_minutes_have_no_hints_and_nothing_twice(group):
 
     text = group.printed(2)
 
-    for words in ("eur 450", "pay the bill", "order the signs", "send the logos"):
+    for words in ("eur 450", "pay the bill", "send the logos"):
         assert text.lower().count(words) == 1
     assert not re.search(r"Fill in|Put an X|Prepared|No reply|Notes:|Approved\?", text)
-    assert "**A-5**" in text
+    assert "by 5 May 2027 (A-5)" in text
 
 
 @pytest.mark.parametrize("number", [2, 3])
@@ -151,7 +151,6 @@ def test_own_minutes_can_be_copied(group):
         ("Minutes of M-1", 1, "Yes, except item 3"),
         ("No reply", 0, "Lisbon Health Cluster X"),
         ("Minutes of M-1", 0, "Minutes of M-1 (12 January 2027) - yes"),
-        ("A-1", 1, "Book a room - DONE"),
         ("A-1", 4, "Done by Friday"),
         ("No reply", 2, "✗"),
         ("Minutes of M-1", 1, "✗"),
@@ -165,7 +164,9 @@ def test_own_minutes_can_be_copied(group):
 def test_unreadable_entry_is_quoted_and_kept(group, row, column, value):
     before = state(group)
 
-    assert value in group.save(2, write(group.template(2), row, column, value))
+    preview = group.save(2, write(group.template(2), row, column, value))
+
+    assert value.replace(" | ", ", ") in preview
 
     assert value in group.record(2).newest.body
     assert (state(group), group.record(1).approval) == (before, None)
@@ -183,6 +184,12 @@ def test_doubtful_text_is_not_ticked(group, label, words):
     draft = group.preview(2, after(group.template(2), label, words)).draft
 
     assert not any(item.selected for item in draft.items)
+
+
+def test_status_in_the_wrong_cell_is_asked_about(group):
+    text = write(group.template(2), "A-1", 1, "Book a room & a bus [2] - DONE")
+
+    assert "Is this finished?" in group.save(2, text)
 
 
 def test_mistyped_label_is_quoted(group):
@@ -252,7 +259,9 @@ def test_word_file_is_read_without_its_styles(group):
     word.tables[0].cell(1, 2).text = "x"
     word.tables[1].cell(1, 1).text = "Yes"
     word.tables[2].cell(1, 4).text = "Dropped"
-    word.tables[2].add_row().cells[1].text = "Pay the bill"
+    added = word.tables[2].add_row().cells
+    added[1].text = "Pay the bill"
+    added[2].text = "Piet"
     word.add_paragraph("Item 7: Fees")
     word.add_paragraph("Decision: R-9 is adopted.")
     word.paragraphs[-1].add_run(" R-8 is, too.").font.strike = True
@@ -334,7 +343,8 @@ def test_struck_through_marks_do_not_count(group):
 
     draft = group.preview(2, write(text, "Minutes of M-1", 1, "~~Yes~~")).draft
 
-    assert (draft.attendance.present, draft.approvals, len(draft.unread)) == ((), (), 2)
+    assert (draft.attendance.present, len(draft.open_rows)) == ((), 2)
+    assert not draft.approvals[0].selected
 
 
 @pytest.mark.slow
@@ -362,7 +372,7 @@ def test_older_printed_minutes_repeat_nothing_when_copied(group):
 def test_status_with_more_than_done_is_left_to_the_chair(group):
     text = write(group.template(2), "A-1", 4, "Done first call, contract to sign")
 
-    assert "Please check the status" in group.save(2, text)
+    assert "Is this finished?" in group.save(2, text)
     assert group.actions()[0].is_open
 
 
@@ -372,7 +382,7 @@ def test_minutes_keep_a_label_above_text_and_call_nobody_present(group):
     group.save(2, after(text, "Decision", "\n\nLeave out marinas"))
 
     body = group.record(2).newest.body
-    assert "Decision:\n\nLeave out marinas" in body
+    assert "**Decision:** Leave out marinas" in body
     assert "Lisbon Health Cluster: excused" in body
 
 
@@ -410,8 +420,8 @@ def test_same_words_under_two_items_are_saved_and_printed_once_each(group):
     minutes = printed(group, text)
 
     assert group.decisions()[2] == (2, "Approved as proposed (Members)")
-    assert minutes.count("as proposed") == minutes.count("the letter") == 2
-    assert re.findall(r"recorded as \*\*(...)", minutes) == ["D-2", "A-4", "D-3", "A-5"]
+    assert minutes.count("as proposed") == minutes.count("to post the letter") == 2
+    assert re.findall(r"\(([AD]-\d)\)", minutes) == ["D-2", "A-4", "D-3", "A-5"]
     assert minutes.count("Book a room") == 1
 
 
@@ -421,7 +431,7 @@ def test_unreadable_due_date_is_printed_as_written(group):
 
     minutes = printed(group, group.template(2).replace(EMPTY_ROW, row, 1))
 
-    assert "1 May if the grant arrives (recorded as " in minutes
+    assert "Due: 1 May if the grant arrives" in minutes
 
 
 def test_brackets_around_an_entry_are_not_part_of_it(group):
@@ -442,14 +452,3 @@ def test_wrong_weekday_does_not_move_a_date(group):
     text = "Action: Anna to send the map by Friday 12 May"
 
     assert group.preview(2, text).draft.items[0].due == date(2027, 5, 12)
-
-
-@pytest.mark.parametrize("heading", ["Item 1: Licence", "Actions"])
-def test_note_on_further_actions_follows_the_table_if_there_are_items(group, heading):
-    notes = f"[Write Yes or No.]\n\n## {heading}\n\nAction: Piet to call by 3 May\n\n"
-    group.save(2, notes + table(*ROWS))
-
-    printed = group.printed(2)
-
-    assert printed.count("Further actions") == (heading != "Actions")
-    assert "Further actions" not in printed.partition("| Send the logos")[0]

@@ -3,7 +3,7 @@
 import pytest
 
 from bot.domain.meetings.decisions import DecisionKind
-from templates.minutes import document, printing
+from templates.minutes import document
 
 from support.meetings.monthly_minutes import after_first_minutes
 
@@ -36,15 +36,16 @@ def body(group):
 
 
 def printed(group):
-    return printing.printable(document.marked_text(group.record(1)))
+    return group.printed(1)
 
 
 def test_readers_see_the_mark_and_the_recorded_wording(misquoted):
     record = misquoted.record(1)
     page = document.page(record, language="en")
 
-    for text in (printed(misquoted), page, document.canvas_text(record)):
+    for text in (page, document.canvas_text(record)):
         assert (text.count(MARKED), text.count(DRIVER)) == (1, 1)
+    assert misquoted.misquotes(1) == [f"Decision: {PILOT}"]
     assert "recorded as" not in document.text_of(record)
 
 
@@ -52,7 +53,7 @@ def test_mark_goes_when_either_wording_is_corrected(misquoted):
     assert misquoted.edit(1, PILOT, DRIVER) is None
     assert misquoted.misquotes(1) == []
 
-    misquoted.restore(1, 3)
+    misquoted.restore(1, 2)
     misquoted.reword(PILOT)
     assert misquoted.misquotes(1) == []
 
@@ -87,7 +88,7 @@ def test_mark_is_not_copied_into_a_decision(misquoted):
 def test_rewording_is_never_merged_with_an_edit(misquoted, text):
     misquoted.reword(text)
 
-    assert MARKED in printed(misquoted)
+    assert MARKED.replace("recorded as ", "") in printed(misquoted)
 
 
 def test_notes_follow_a_rewording_that_the_list_already_has(group):

@@ -395,6 +395,7 @@ _MESSAGES: dict[MessageKind, MessageFactory] = {
         to="channel",
         key="minutes:1:r1:withdrawn",
     ),
+    K.MINUTES_CORRECTED: _message(K.MINUTES_CORRECTED, "answered", to="member"),
     K.MINUTES_CORRECTION: _message(K.MINUTES_CORRECTION, "correction", to="chair"),
     K.POLL_OPENED: _message(K.POLL_OPENED, "poll_open", to="channel"),
     K.POLL_REFRESH: _message(K.POLL_REFRESH, "poll_open", to="channel"),

@@ -71,6 +71,7 @@ _PRINTED = re.compile(
     r" \(\**[DA]-\d+(?:\**(?:,| to)(?:[^()]|\([^()]*\)){0,300})?\**\)|"
     + NEXT_MEETING.format(r"\d\d? \w+ \d{4}")
 )
+_FINAL_TABLE = re.compile(r"\W{1,9}".join((ACTIONS, *ACTION_COLUMNS)))
 # As earlier releases printed that number: "(recorded as A-7, due 3 May)".
 _NUMBER_TAG = re.compile(r" \(recorded as \**[DA]-\d(?:[^()]|\([^()]*\)){0,300}\)")
 # And the date that a new row was given: "| soon (recorded as 3 May 2027) |".
@@ -83,7 +84,8 @@ _MARKER = re.compile(r"(?i)(?:(decision)|action(?: point| item)?)s?(?: \d\d?)? ?
 _SECOND_MARKER = re.compile(r"(?<=\S) +(?=\**(?:Decision|Action|DECISION|ACTION)\**:)")
 # These end the entries under a label, since people add them below the last item.
 _OTHER_LABEL = re.compile(
-    r"(?i)(?:notes?|comments?|discussion|aob) ?:|(?:date of )?next (?:sig )?meeting ?:"
+    r"(?i)(?:notes?|comments?|discussion|aob|present|apologies|guests?) ?:"
+    r"|(?:date of )?next (?:sig )?meeting ?:"
     r"|(?:the )?(?:meeting|call) (?:was )?(?:closed|ended)"
     r"|(?:minutes|notes)(?: \w+)? by"
 )
@@ -144,7 +146,12 @@ def is_template(text: str) -> bool:
     """Whether a text was written in a template, or over Convenor's own minutes."""
     text = _BRACKET.sub("", text)
     has_own_words = any(each.search(text) for each in (_HINT, _COLUMNS, _NUMBER_TAG))
-    return has_own_words or is_printed(text)
+    return has_own_words or _is_copy(text)
+
+
+def _is_copy(text: str) -> bool:
+    """Whether a text has the start or the end of Convenor's own minutes."""
+    return is_printed(text) or bool(_FINAL_TABLE.search(text) and _PRINTED.search(text))
 
 
 def is_printed(text: str) -> bool:
@@ -169,7 +176,7 @@ def prepared_at(text: str) -> datetime | None:
 def placed_lines(text: str) -> Iterator[PlacedLine]:
     """Yield each line with its place, without the hints and the empty rows."""
     lines: list[PlacedLine] = []
-    for line in _placed_lines(_PRINTED.sub("", text) if is_printed(text) else text):
+    for line in _placed_lines(_PRINTED.sub("", text) if _is_copy(text) else text):
         if lines and _continues(lines[-1], line):
             start = lines.pop()
             whole = f"{start.text} {line.text}"
