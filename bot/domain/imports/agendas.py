@@ -4,10 +4,13 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
+from itertools import pairwise
 
 from bot.domain.common.errors import InvalidInputError, file_error
 from bot.domain.common.files.content import Classification, ContentKind
 from bot.domain.common.text import shorten
+from bot.domain.imports.agenda_layout import AGENDA, agenda_lines, asides, item_starts
+from bot.domain.imports.agenda_times import split_duration, split_times
 from bot.domain.meetings import AgendaItem, AgendaState, Meeting
 from bot.domain.meetings.agendas import AgendaKind, in_state
 from bot.domain.minutes.notes import parse_notes, vocabulary
@@ -17,10 +20,10 @@ from bot.domain.scheduling import agendas as agenda_rules
 
 _MAX_LENGTH = 20_000
 _TITLE_LINES = 5
-_AGENDA = "agenda|ordre du jour|tagesordnung|orden del dia"
+_NO_ITEMS = "I can't find any agenda items. Please put each on its own line."
 # Unlike "Our research agenda".
 _TITLE = (
-    rf"(?:^|(?:draft|proposed|provisional|{vocabulary.MEETING}|m-\d+)\W+)(?:{_AGENDA})"
+    rf"(?:^|(?:draft|proposed|provisional|{vocabulary.MEETING}|m-\d+)\W+)(?:{AGENDA})"
 )
 _MINUTES = rf"(?<!\d )(?:{vocabulary.TITLE})"
 _OUTCOME = rf"^(?:{vocabulary.ACTION}|{vocabulary.DECISION})(?= ?:)"
@@ -39,14 +42,10 @@ _KINDS = {
     AgendaKind.AOB: r"^a\.?o\.?b|^(?:any )?other business",
     AgendaKind.DECISION: "^decision|^vote|for decision",
 }
-_TIME = r"([01]?\d|2[0-3])[:.h]([0-5]\d)(?: ?[ap]m)?"
-_SLOT = re.compile(rf"{_TIME}(?: ?[-\u2013] ?{_TIME})?[-\u2013:,]? [-\u2013 ]*(?=\D)")
-_DURATION = re.compile(
-    r"[-\u2013, ]{0,3}(?:[(\[](\d{1,3}) ?min(?:utes?|s)?\.?[)\]]"
-    r"|\b(\d{1,3}) ?min(?:utes?|s)?\.?(?=[,)]|$))",
-    re.IGNORECASE,
-)
-_NUMBER = re.compile(r"\d\d?(?:\.\d)?\.?")
+_STRUCK = re.compile(r"~~[^~\n]+~~|(?<!\S)~[^~\s][^~\n]*(?<![\s(])~(?!\w)")
+# Stands in for struck-out text. A topic is gone if at most a remark follows it.
+_GAP = "\ufffc"
+_GONE = re.compile(rf"{_GAP}[{_GAP} ]*+(?!\w)")
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,7 +70,7 @@ def classify_agenda(name: str, text: str) -> Classification | None:
     head = [name.replace("_", " "), *(line.text for line in agenda.head)]
     titles = head[: _TITLE_LINES + 1]
     signs = len({item.kind for item in agenda.items} - {AgendaKind.DISCUSSION})
-    is_titled = any(mentions(_AGENDA if signs else _TITLE, title) for title in titles)
+    is_titled = any(mentions(AGENDA if signs else _TITLE, title) for title in titles)
     if (
         not (is_titled or signs > 1)
         or any(mentions(f"{_MINUTES}|notes", title) for title in titles)
@@ -96,25 +95,28 @@ def read_agenda(text: str) -> WrittenAgenda:
     if len(text) > _MAX_LENGTH:
         message = "This is too long for an agenda. Please send only the list of items."
         raise file_error(message)
-    lines = [_from_row(line) for line in read_lines(normalise_spaces(text))]
-    starts = _item_starts(lines)
-    if not starts:
-        message = "I can't find any agenda items. Please put each on its own line."
-        raise file_error(message)
+    text = normalise_spaces(text)
+    lines = agenda_lines(_STRUCK.sub(_GAP, text))
+    starts = item_starts(lines)
+    topics, rest = _split(lines, starts)
+    if not topics:
+        raise file_error(_NO_ITEMS)
     head = lines[: starts[0]]
-    omitted = [line.text for line in head]
-    topics: list[str] = []
-    for start, end in zip(starts, [*starts[1:], len(lines)], strict=True):
-        kept, rest = _topics(*lines[start:end])
-        topics += kept
-        omitted += rest
-    items: dict[str, AgendaItem] = {}
+    omitted = [struck.strip("~") for struck in _STRUCK.findall(text)]
+    omitted += [line.text for line in head] + rest
+    items: list[AgendaItem] = []
+    seen: set[str] = set()
     for topic, item in zip(topics, _items(topics), strict=True):
-        if _key(item) in items or item.title.endswith("…"):
+        title = shorten(item.title, agenda_rules.TITLE_LIMIT)
+        is_repeat = not item.minutes and _key(item) in seen
+        seen.add(_key(item))
+        if is_repeat or title != item.title:
             omitted.append(topic)
-        items.setdefault(_key(item), item)
+        if not is_repeat:
+            items.append(replace(item, title=title))
     _require_space(len(items))
-    return WrittenAgenda((*items.values(),), (*head,), (*filter(None, omitted),))
+    quotes = filter(None, map(_without_gaps, omitted))
+    return WrittenAgenda((*items,), (*head,), (*quotes,))
 
 
 def merge(meeting: Meeting, written: WrittenAgenda) -> list[AgendaItem]:
@@ -153,34 +155,35 @@ def _key(item: AgendaItem) -> str:
     return " ".join(re.findall(r"\w+", item.title.casefold()))
 
 
-def _from_row(line: NotesLine) -> NotesLine:
-    """Turn a table's row into a line, which is numbered if the row is."""
-    if not line.cells:
-        return line
-    has_number = bool(_NUMBER.fullmatch(line.cells[0]))
-    text = ", ".join(filter(None, line.cells[1:] if has_number else line.cells))
-    return replace(line, text=text, is_numbered=has_number or line.is_numbered)
+def _without_gaps(text: str) -> str:
+    return " ".join(text.replace(_GAP, "").split())
 
 
-def _item_starts(lines: Sequence[NotesLine]) -> list[int]:
-    """Return the indexes of the main items, from the clearest layout in use."""
-    worded = {at: line for at, line in enumerate(lines) if re.search(r"\w", line.text)}
-    title = -1
-    for at, line in worded.items():
-        if line.is_numbered:
-            break
-        is_title = at == 0 or mentions(f"^(?:{_AGENDA})(?=:?$)", line.text)
-        if is_title and not line.is_bullet and mentions(_AGENDA, line.text):
-            title = at
-    body = [(at, line) for at, line in worded.items() if at > title]
-    layouts = (
-        [at for at, line in body if line.is_numbered and not line.is_lettered],
-        [at for at, line in body if _SLOT.match(line.text)],
-        [at for at, line in body if line.level > 1],
-        [at for at, line in body if line.is_bullet],
-    )
-    starts = next((found for found in layouts if found[1:]), [at for at, _ in body])
-    return [at for at in starts if lines[at].indent <= lines[starts[0]].indent]
+def _is_struck(line: NotesLine) -> bool:
+    return bool(_GONE.match(split_times(line.text)[1]))
+
+
+def _split(
+    lines: Sequence[NotesLine], starts: list[int]
+) -> tuple[list[str], list[str]]:
+    """Return the topics, and the lines from the first one on that are left over."""
+    skipped = asides(lines)
+    topics: list[str] = []
+    omitted: list[str] = []
+    for start, end in pairwise([*starts, len(lines)]):
+        kept = []
+        is_gone = False
+        for at, line in enumerate(lines[start:end], start):
+            is_gone |= _is_struck(line) and (at == start or not line.is_bullet)
+            if is_gone or at in skipped or _is_struck(line):
+                omitted.append(line.text)
+            else:
+                kept.append(replace(line, text=_without_gaps(line.text)))
+        if kept:
+            own, rest = _topics(*kept)
+            topics += own
+            omitted += rest
+    return topics, omitted
 
 
 def _topics(first: NotesLine, *below: NotesLine) -> tuple[list[str], list[str]]:
@@ -189,31 +192,34 @@ def _topics(first: NotesLine, *below: NotesLine) -> tuple[list[str], list[str]]:
     Points join its title if they fit; otherwise, lettered or timed ones are topics.
     """
     points = [line.text for line in below if line.is_bullet]
-    timed = [*filter(_DURATION.search, points)]
-    joined = f"{first.text.rstrip(':')}: {'; '.join(points)}"
+    timed = [point for point in points if split_duration(point)[0]]
+    minutes, title = split_duration(first.text)
+    joined = f"{title.rstrip(':')}: {'; '.join(points)}"
     if points and not timed and len(joined) <= agenda_rules.TITLE_LIMIT:
-        return [joined], [line.text for line in below if not line.is_bullet]
+        rest = [line.text for line in below if not line.is_bullet]
+        return [with_duration(joined, minutes)], rest
     own = [line.text for line in below if line.is_lettered or line.text in timed]
     return [first.text, *own], [line.text for line in below if line.text not in own]
 
 
+def with_duration(title: str, minutes: int) -> str:
+    """Write an item as one line, which reads as the same item again."""
+    return f"{title} ({minutes} min)" if minutes else title
+
+
 def _items(topics: Sequence[str]) -> Iterator[AgendaItem]:
     """Yield an item for each topic, timed by "(10 min)" or by the clock."""
-    for topic, following in zip(topics, [*topics[1:], ""], strict=True):
-        title = topic
-        minutes = 0
-        if slot := _SLOT.match(topic):
-            title = topic[slot.end() :]
-            after = _SLOT.match(following) or slot
-            hour, minute = slot.group(3, 4) if slot[3] else after.group(1, 2)
-            minutes = (int(hour) - int(slot[1])) % 12 * 60 + int(minute) - int(slot[2])
-        if stated := _DURATION.search(title):
-            title = _DURATION.sub("", title, count=1)
-            minutes = int(stated[1] or stated[2])
+    for topic, following in pairwise([*topics, ""]):
+        hours, title = split_times(topic)
+        minutes, title = split_duration(title)
+        if hours and not minutes:
+            start, end, *_ = (*hours, *split_times(following)[0], *hours)
+            # 1:05 may follow 12:50.
+            minutes = (end.hour - start.hour) % 12 * 60 + end.minute - start.minute
         if not 0 <= minutes <= agenda_rules.MAX_MINUTES:
             title = topic
             minutes = 0
-        title = shorten(title.strip(" ,:") or topic, agenda_rules.TITLE_LIMIT)
+        title = title.strip(" ,:") or topic
         kinds = (kind for kind, words in _KINDS.items() if mentions(words, title))
         kind = next(kinds, AgendaKind.DISCUSSION)
         yield AgendaItem(position=0, kind=kind, title=title, minutes=minutes)

@@ -86,3 +86,108 @@ def test_timed_or_lettered_points_are_items_and_others_are_quoted():
 
     assert [item.title for item in agenda.items] == ["Fees", "Old", "New", "Fair"]
     assert agenda.omitted == ("See the table",)
+
+
+def summary(agenda):
+    return [(item.title, item.minutes) for item in agenda.items]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "14.00 \u2013 14.10 Fees\n14.10 \u2013 14.50 Fair",
+        "9.15 Fees\n9.25-10.05 Fair",
+        "2:00 PM \u2013 2:10 PM Fees\n2:10 PM \u2013 2:50 PM Fair",
+        "11.50 a.m. to 12 p.m.: Fees\n12-12:40pm \u2014 Fair",
+        "14h-14h10 Fees\n14h10-14h50 Fair",
+        "14:00 CET Fees\n14:10-14:50 CET Fair",
+        "1. Fees (14:00-14:10)\n2. Fair (14:10-14:50)",
+        "14:00\n\nFees\n\n14:10-14:50\n\nFair",
+        "14.00\tFees\n14.10-14.50\tFair",
+        "14:00-15:30 CET, Town Hall\n14:00 Fees\n14:10-14:50 Fair",
+        "14:00 CET, online\n14:00 Fees\n14:10-14:50 Fair",
+        "| Topic | Start | End |\n| Fees | 14.00 | 14.10 |\n| Fair | 14.10 | 14.50 |",
+        "| Item | Subject | Minutes |\n| 1 | Fees | 10 |\n| 2 | Fair | 40 |",
+    ],
+)
+def test_times(text):
+    assert summary(read_agenda(f"Agenda\n{text}")) == [("Fees", 10), ("Fair", 40)]
+
+
+@pytest.mark.parametrize(
+    ("text", "title", "minutes"),
+    [
+        ("Fees (5\u2019)", "Fees", 5),
+        ("Fees 5'", "Fees", 5),
+        ("Fees (5m)", "Fees", 5),
+        ("Fees (1 hour)", "Fees", 60),
+        ("Fees - 1 hour 30 minutes", "Fees", 90),
+        ("Fees [1h30]", "Fees", 90),
+        ("Fees (approx. 1.5 hrs)", "Fees", 90),
+        ("Fees (10-15 min)", "Fees", 15),
+        ("Fees (45m to 1h)", "Fees", 60),
+        ("Phase 2 - 15 min", "Phase 2", 15),
+        ("Fees (Jo, 10 min)", "Fees (Jo)", 10),
+        ("Fees (10 min, Jo)", "Fees (Jo)", 10),
+        ("Grant of EUR 5m", "Grant of EUR 5m", 0),
+        ("Grant (€5m)", "Grant (€5m)", 0),
+        ("Care within 4 hours", "Care within 4 hours", 0),
+        ("Project 'Care 25'", "Project 'Care 25'", 0),
+        ("Fair on 5 May (14:00-15:00)", "Fair on 5 May (14:00-15:00)", 0),
+    ],
+)
+def test_durations(text, title, minutes):
+    assert summary(read_agenda(text)) == [(title, minutes)]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "14:00 Fees\n   1. Old\n   2. New\n14:10 Fair",
+        "14:00 Fees\n1. Old\n2. New\n14:10 Fair",
+        "- Fees\n  1. Old\n  2. New\n- Fair",
+        "I. Fees\nA. Old\nB. New\nII. Fair",
+        "A. Fees\n1. Old\n2. New\nB. Fair",
+        "1 Fees\n- Old\n- New\n2 Fair",
+        "2.9 Fees\n- Old\n- New\n2.10 Fair",
+        "1. Fees a) Old b) New\n2. Fair",
+        "| 1 | Fees | |\n\n- Old\n- New\n\nJo\n\n2\n\nFair\n\nAll",
+    ],
+)
+def test_points_stay_under_their_item(text):
+    assert [item.title for item in read_agenda(text).items] == [
+        "Fees: Old; New",
+        "Fair",
+    ]
+
+
+@pytest.mark.parametrize(
+    ("text", "quoted"),
+    [
+        ("1. Fees\n2. Fair\n\nAttachments:\n1. Map\n2. Plan", "Plan"),
+        ("- Fees\n- Fair\n\n## Background papers\n\n- Map\n- Plan", "Plan"),
+        ("1. Fees\nDocuments:\n- Map\n2. Fair", "Map"),
+        ("1. Fees\nDocuments:\n2. Fair", "Documents:"),
+        ("Participants\n1. Jo\n2. Al\nTopics\n1. Fees\n2. Fair", "Al"),
+        ("## Board\n## May\n## Draft agenda\n- Fees\n- Fair", "May"),
+        ("Date: 5 May\nVenue: online\nFees\nFair", "Venue: online"),
+        ("Town Hall\n| No. | Topic |\n| | Fees |\n| | Fair |", "Town Hall"),
+        ("| # | Topic |\n| | Fees |\n| | Fair |\n\n| Jo | Host |", "Jo, Host"),
+        ("- Fees\n- ~~Plan~~\n- Fair", "Plan"),
+        ("1. Fees\n~2. Plan~\n- Map\n3. Fair", "Map"),
+        ("14:00 Fees\n14:10 ~~Plan~~ (Jo)\n14:20 Fair", "Plan"),
+        ("| 1 | Fees | |\n| 2 | ~~Plan~~ | Jo |\n| 3 | Fair | |", "Plan"),
+        ("1. ~~Plan~~ Fees\n2. Fair", "Plan"),
+    ],
+)
+def test_other_text_is_quoted(text, quoted):
+    agenda = read_agenda(text)
+
+    assert [item.title for item in agenda.items] == ["Fees", "Fair"]
+    assert quoted in agenda.omitted
+
+
+def test_topic_column_comes_first():
+    agenda = read_agenda("| Lead | Topic |\n| Jo | Fees |\n| All | Fair |")
+
+    assert summary(agenda) == [("Fees (Jo)", 0), ("Fair (All)", 0)]
