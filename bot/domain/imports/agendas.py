@@ -1,14 +1,14 @@
 """Recognise and read an agenda that was written outside Convenor."""
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from itertools import pairwise
 
 from bot.domain.common.errors import InvalidInputError, file_error
 from bot.domain.common.files.content import Classification, ContentKind
-from bot.domain.common.text import shorten
+from bot.domain.common.text import length_error, shorten
 from bot.domain.imports.agenda_layout import AGENDA, agenda_lines, asides, item_starts
 from bot.domain.imports.agenda_times import split_duration, split_times
 from bot.domain.meetings import AgendaItem, AgendaState, Meeting
@@ -43,6 +43,7 @@ _KINDS = {
     AgendaKind.DECISION: "^decision|^vote|for decision",
 }
 _STRUCK = re.compile(r"~~[^~\n]+~~|(?<!\S)~[^~\s][^~\n]*(?<![\s(])~(?!\w)")
+_LIST_MARK = re.compile(r"^(?:[-*•]|\d\d?[.)]) ")
 # Stands in for struck-out text. A topic is gone if at most a remark follows it.
 _GAP = "\ufffc"
 _GONE = re.compile(rf"{_GAP}[{_GAP} ]*+(?!\w)")
@@ -117,6 +118,25 @@ def read_agenda(text: str) -> WrittenAgenda:
     _require_space(len(items))
     quotes = filter(None, map(_without_gaps, omitted))
     return WrittenAgenda((*items,), (*head,), (*quotes,))
+
+
+def read_typed(fields: Mapping[str, str]) -> WrittenAgenda:
+    """Read a form's fields, in which every line is one item.
+
+    Raises:
+        InvalidInputError: There are no items, or a title is too long.
+    """
+    items = []
+    for name, text in fields.items():
+        lines = map(_without_gaps, normalise_spaces(text).splitlines())
+        for item in _items([_LIST_MARK.sub("", line) for line in lines if line]):
+            if error := length_error(item.title, agenda_rules.TITLE_LIMIT):
+                message = f"Please shorten “{shorten(item.title, 40)}”. {error}"
+                raise InvalidInputError({name: message})
+            items.append(item)
+    if not items:
+        raise InvalidInputError(dict.fromkeys(fields, _NO_ITEMS))
+    return WrittenAgenda((*items,))
 
 
 def merge(meeting: Meeting, written: WrittenAgenda) -> list[AgendaItem]:

@@ -4,7 +4,7 @@ import pytest
 
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.files.content import ContentKind
-from bot.domain.imports.agendas import classify_agenda, read_agenda
+from bot.domain.imports.agendas import classify_agenda, read_agenda, read_typed
 
 ITEMS = "1. Welcome\n2. Approval of the minutes\n3. Fees\n"
 
@@ -191,3 +191,17 @@ def test_topic_column_comes_first():
     agenda = read_agenda("| Lead | Topic |\n| Jo | Fees |\n| All | Fair |")
 
     assert summary(agenda) == [("Fees (Jo)", 0), ("Fair (All)", 0)]
+
+
+def test_every_typed_line_is_an_item():
+    agenda = read_typed({"a": "Agenda\n\n  2. Venue: Riga (5m)", "b": "Break\nBreak"})
+
+    assert summary(agenda) == [("Agenda", 0), ("Venue: Riga", 5), *[("Break", 0)] * 2]
+
+
+@pytest.mark.parametrize("text", [" \n", "x" * 121], ids=len)
+def test_typed_text_is_refused_beside_its_field(text):
+    with pytest.raises(InvalidInputError) as caught:
+        read_typed({"a": text})
+
+    assert [*caught.value.fields] == ["a"]

@@ -12,7 +12,7 @@ from storage.actions import records as actions
 
 from support.meetings.meeting_group import add_items, add_meeting, change, read
 from support.meetings.scenarios_meetings import run_command
-from support.slack.forms import messages_with
+from support.slack.forms import field_text, input_names, messages_with
 
 pytestmark = pytest.mark.extended
 
@@ -110,6 +110,49 @@ def test_full_or_cancelled_meeting_is_unchanged(slack, db, sig, meeting, chair):
     send(slack, chair, AGENDA, "No meeting is scheduled")
 
     assert len(titles(db, sig, meeting)) == 58
+
+
+def edit(slack, person, post):
+    person.press(post, "Edit")
+    slack.wait_until(lambda: person.view and "items_0" in input_names(person.view))
+    return person.view
+
+
+def test_corrected_agenda_is_saved_once(slack, db, sig, meeting, chair):
+    post = send(slack, chair, "Agenda\n14.00 Welcome\n14.10 Fees\nFair\n14.50 AOB")
+
+    for _ in range(2):
+        view = edit(slack, chair, post)
+        assert field_text(view, "items_0") == "Welcome (10 min)\nFees (40 min)\nAOB"
+        assert "> Fair" in str(view)
+        chair.fill({"items_0": "Welcome\nFair (1 hour)"})
+        reply(slack, chair, "has been saved", lambda _: chair.submit())
+
+        assert titles(db, sig, meeting) == ["Welcome", "Fair"]
+    assert slack.complaints == []
+
+
+def test_typed_items_survive_an_error_and_closing(slack, db, sig, meeting, chair):
+    post = send(slack, chair, AGENDA)
+    edit(slack, chair, post)
+    chair.fill({"items_0": "Fair\n" * 61})
+    assert "61 items" in chair.submit().errors["items_0"]
+    chair.close_view()
+
+    chair.press(edit(slack, chair, post), "form_again:agenda_text")
+    slack.wait_until(lambda: field_text(chair.view, "items_0").count("Fair") == 61)
+    change(db, sig.id, meeting, status=MeetingStatus.CANCELLED)
+
+    assert "has been cancelled" in chair.submit().errors["items_0"]
+    assert titles(db, sig, meeting) == []
+
+
+def test_longest_agenda_fits_the_form(slack, db, sig, meeting, chair):
+    topics = [f"Topic {n} {'x' * 110}" for n in range(60)]
+    edit(slack, chair, send(slack, chair, "\n- ".join(["Agenda", *topics])))
+
+    assert chair.submit().errors == {}
+    assert titles(db, sig, meeting) == topics
 
 
 def test_inbox_lists_proposals_for_coming_meetings(slack, db, sig, meeting, chair):
