@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from itertools import pairwise
 
 from bot.domain.imports.agenda_times import SLOT, split_duration, split_times
 from bot.domain.minutes.notes import vocabulary
@@ -20,34 +21,54 @@ _OTHER_LIST = (
 )
 _DETAIL = (
     rf"^(?:meeting )?(?:{vocabulary.DATE}|time|when|where|venue|location|place|link"
-    rf"|{vocabulary.CHAIR}|{vocabulary.PRESENT})(?= ?[:,] )"
+    rf"|{vocabulary.CHAIR}|{vocabulary.PRESENT})(?= ?[:,])"
 )
 # The clearest first: "Item" may also stand above the numbers.
 _TOPIC_COLUMNS = (f"{vocabulary.TOPIC}|title|session", f"item|{vocabulary.TASK}")
 _NUMBER = re.compile(r"\d\d?(?:\.\d)?[.)]?")
-_MARKER = r"(?:\d\d?|[IVX]+|[A-Z])(?=[.)]\s)|\d\d?(?=\.?[ \t]*[A-Z][a-z])(?!.*\d{4})"
+_MARKER = r"(?:\d\d?|[IVX]+|[A-Z])(?=[.)]\s)|\d\d?(?=[.)][A-Z])"
 _START = re.compile(rf"(?m)^(?=[ \t#]*+(?:{SLOT}|{_MARKER}))")
-_NUMBERED = re.compile(rf"([ \t#]*+)(?!{SLOT})({_MARKER})[.)]?\s*")
+_NUMBERED = re.compile(rf"([ \t#]*+)(?!{SLOT})({_MARKER})[.)]\s*")
 _LONE_MARKER = re.compile(
     rf"(?m)^(\d\d?\.?|{SLOT})\n+(?:#+ )?(?!(?i:{AGENDA})\b)(?=[A-Z])"
 )
+_BARE_NUMBER = re.compile(r"(?m)^[ #|]*+(\d\d?)(?= +[A-Z|](?!M\b))")
 _RUN_IN_POINT = re.compile(r"(?<=\S) ([a-z]\)) ?(?=[A-Z])")
 
 
 def agenda_lines(text: str) -> list[NotesLine]:
     """Return the lines of a normalised text, each with its number as ``label``."""
-    if not re.search(r"(?m)^[ |]*\d\d?\.(?:9|01)\b(?!\.\d)", text):  # 2.10 follows 2.9
-        text = re.sub(r"(?m)^([ \t#]*\d\d?)\.(?=[0-5]\d\s)", r"\1:", text)
-    text = _LONE_MARKER.sub(r"\1 ", text)
-    text = re.sub(r"(?m)^[^|\n]+$", lambda m: _RUN_IN_POINT.sub(r"\n\1 ", m[0]), text)
     lines: list[NotesLine] = []
-    for part in _START.split(text):
+    for part in _START.split(_with_usual_marks(text)):
         marker = _NUMBERED.match(part)
         found = read_lines(f"{marker[1]}1. {part[marker.end() :]}" if marker else part)
         if marker and found:
             found[0] = replace(found[0], label=marker[2])
         lines += found
+    for at, (line, below) in enumerate(pairwise(lines)):
+        is_heading = line.is_title and not (line.level or line.is_bullet)
+        if (
+            is_heading
+            and below.is_bullet
+            and not mentions("^(?:items )?for", line.text)
+        ):
+            lines[at] = replace(line, level=2)
     return [*_with_rows_as_text(lines)]
+
+
+def _with_usual_marks(text: str) -> str:
+    """Write times as "14:10", numbers as "1." and points as "a)", each on its line."""
+    if not re.search(r"(?m)^[ |]*\d\d?\.(?:9|01)\b(?!\.\d)", text):  # 2.10 follows 2.9
+        text = re.sub(r"(?m)^([ \t#]*\d\d?)\.(?=[0-5]\d\s)", r"\1:", text)
+    text = _LONE_MARKER.sub(r"\1 ", text)
+    numbers = {*map(int, _BARE_NUMBER.findall(text))}
+    counted = {n for n in numbers if {n - 1, n + 1} & numbers}  # unlike "19 January"
+    text = _BARE_NUMBER.sub(
+        lambda m: f"{m[0]}." if int(m[1]) in counted else m[0], text
+    )
+    if re.search(r"(?m)^[ #]*2\.\s", text):
+        text = re.sub(r"(?m)^[ #]*\d\d?\.\d\d?\.?\s+(?=[A-Z][a-z])", "a) ", text)
+    return re.sub(r"(?m)^[^|\n]+$", lambda m: _RUN_IN_POINT.sub(r"\n\1 ", m[0]), text)
 
 
 def _with_rows_as_text(lines: Sequence[NotesLine]) -> Iterator[NotesLine]:
@@ -127,7 +148,9 @@ def _is_main_list(
         return False
     later = (other for other in rivals if other[0] > found[-1])
     longer = (other for other in later if len(other) > len(found))
-    return all(lines[other[0]].indent > first.indent for other in longer)
+    return first.is_numbered or all(
+        lines[other[0]].indent > first.indent for other in longer
+    )
 
 
 def _style(line: NotesLine) -> str:

@@ -7,7 +7,8 @@ from bot.domain.common.dates.times import parse_minutes, read_times
 
 _TO = r" ?(?:[-\u2013\u2014]|to|until|bis) ?"
 _SUFFIX = r" ?(?:[ap]\.?m\b\.?|h\b|hrs\b|uhr\b)"
-_CLOCK = rf"\d\d?(?:[:.hu]\d\d(?![./]?\d)(?:{_SUFFIX})?|{_SUFFIX})"
+# "2h" is a duration, but "14h" is a time.
+_CLOCK = rf"(?![1-6] ?h)\d\d?(?:[:.hu]\d\d(?![./]?\d)(?:{_SUFFIX})?|{_SUFFIX})"
 SLOT = rf"(?i:(?:\d\d?{_TO})?{_CLOCK}(?:{_TO}{_CLOCK})?)(?: (?:[CEW]ES?T|GMT|BST|UTC))?"
 _LEADING = re.compile(rf"[(\[]?(?P<slot>{SLOT})[-\u2013\u2014:,)\] ]*(?P<rest>.*)")
 _TRAILING = re.compile(rf"(?P<rest>\D+) \((?=\d+:)(?P<slot>{SLOT})\)")

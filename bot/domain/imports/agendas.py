@@ -25,7 +25,7 @@ _NO_ITEMS = "I can't find any agenda items. Please put each on its own line."
 _TITLE = (
     rf"(?:^|(?:draft|proposed|provisional|{vocabulary.MEETING}|m-\d+)\W+)(?:{AGENDA})"
 )
-_MINUTES = rf"(?<!\d )(?:{vocabulary.TITLE})"
+_MINUTES = rf"(?<!\d )(?<!\d\) )(?:{vocabulary.TITLE})"
 _OUTCOME = rf"^(?:{vocabulary.ACTION}|{vocabulary.DECISION})(?= ?:)"
 _REPORTED = "was|were|agreed|approved|discussed|decided|noted|said|reported|^notes$"
 _KINDS = {

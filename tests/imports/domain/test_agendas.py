@@ -129,6 +129,8 @@ def test_times(text):
         ("Phase 2 - 15 min", "Phase 2", 15),
         ("Fees (Jo, 10 min)", "Fees (Jo)", 10),
         ("Fees (10 min, Jo)", "Fees (Jo)", 10),
+        ("2h workshop", "2h workshop", 0),
+        ("3 Horizon calls", "3 Horizon calls", 0),
         ("Grant of EUR 5m", "Grant of EUR 5m", 0),
         ("Grant (€5m)", "Grant (€5m)", 0),
         ("Care within 4 hours", "Care within 4 hours", 0),
@@ -148,6 +150,8 @@ def test_durations(text, title, minutes):
         "- Fees\n  1. Old\n  2. New\n- Fair",
         "I. Fees\nA. Old\nB. New\nII. Fair",
         "A. Fees\n1. Old\n2. New\nB. Fair",
+        "1. Fees\n1.1 Old\n1.2 New\n2. Fair",
+        "1.Fees\n- Old\n- New\n2.Fair",
         "1 Fees\n- Old\n- New\n2 Fair",
         "2.9 Fees\n- Old\n- New\n2.10 Fair",
         "1. Fees a) Old b) New\n2. Fair",
@@ -173,6 +177,9 @@ def test_points_stay_under_their_item(text):
         ("Date: 5 May\nVenue: online\nFees\nFair", "Venue: online"),
         ("Town Hall\n| No. | Topic |\n| | Fees |\n| | Fair |", "Town Hall"),
         ("| # | Topic |\n| | Fees |\n| | Fair |\n\n| Jo | Host |", "Jo, Host"),
+        ("19 January\n1. Fees\n2. Fair", "19 January"),
+        ("Time:\t11:00\n11:00 Fees\n11:10 Fair", "Time:, 11:00"),
+        ("For decision:\n- Fees\nFor information:\n- Fair", "For decision:"),
         ("- Fees\n- ~~Plan~~\n- Fair", "Plan"),
         ("1. Fees\n~2. Plan~\n- Map\n3. Fair", "Map"),
         ("14:00 Fees\n14:10 ~~Plan~~ (Jo)\n14:20 Fair", "Plan"),
@@ -185,6 +192,22 @@ def test_other_text_is_quoted(text, quoted):
 
     assert [item.title for item in agenda.items] == ["Fees", "Fair"]
     assert quoted in agenda.omitted
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Fees:\n- Old\nFair:\n- Map\n- Plan\n- Bus",
+        "*Fees*\n- Old\n*Fair*\n- Map\n- Plan\n- Bus",
+        "I. Fees: Old\nII. Fair\n1. Map\n2. Plan\n3. Bus",
+    ],
+)
+def test_points_may_outnumber_the_items(text):
+    assert summary(read_agenda(text)) == [("Fees: Old", 0), ("Fair: Map; Plan; Bus", 0)]
+
+
+def test_speaking_time_is_no_title_of_minutes():
+    assert classify_agenda("", f"Agenda\nGuests have two (2) minutes.\n{ITEMS}")
 
 
 def test_topic_column_comes_first():
