@@ -233,7 +233,8 @@ def _items(topics: Sequence[str]) -> Iterator[AgendaItem]:
         hours, title = split_times(topic)
         minutes, title = split_duration(title)
         if hours and not minutes:
-            start, end, *_ = (*hours, *split_times(following)[0], *hours)
+            start = hours[0]
+            end = (hours[1:] or split_times(following)[0] or hours)[0]
             # 1:05 may follow 12:50.
             minutes = (end.hour - start.hour) % 12 * 60 + end.minute - start.minute
         if not 0 <= minutes <= agenda_rules.MAX_MINUTES:
