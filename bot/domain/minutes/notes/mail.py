@@ -22,6 +22,9 @@ _HEADER = (
     r"|$)"
 )
 _SIGN_OFF = rf"{vocabulary.SIGN_OFF}(?:[,!.] ?(?P<name>[^,.!?:]*)|$)"
+_AI_NOTICE = re.compile(
+    r"(?im)^[^\w\n]{0,9}Generated\sby\sAI(?:\W.{0,40}\baccuracy)?[^\w\n]{0,9}$\n?"
+)
 _EARLIER_MESSAGE = "# Earlier message"
 
 
@@ -57,7 +60,8 @@ def split_thread(text: str) -> list[MailMessage]:
 
 
 def without_headers(text: str) -> str:
-    """Return notes without any email headers, signature addresses or quote marks."""
+    """Return notes without email headers, addresses, quote marks or an AI notice."""
+    text = _AI_NOTICE.sub("", text)
     messages = split_thread(text)
     if not any(message.is_mail for message in messages):
         return text

@@ -36,6 +36,7 @@ _OPENING = (
     "|^place|^venue"
 )
 _BUSINESS = f"{vocabulary.ACTION}|{vocabulary.DECISION}|{vote_words.VOTE}|motion"
+_RECAP_TASKS = r"^follow.up tasks(?=:?$)"
 _LIST_LABEL = (
     rf"\b(?:{vocabulary.ATTENDANCE_FILLERS} ){{0,2}}"
     rf"(?:{vocabulary.ABSENT}|{vocabulary.PRESENT})"
@@ -157,6 +158,11 @@ class _OpenSection:
         if first is None or first.is_title:
             self.first = line
 
+    def has_task(self, line: NotesLine) -> bool:
+        """Whether a line is a task of a Teams recap, whatever topic it starts with."""
+        is_entry = line.is_bullet or line.text.endswith(".") or ". (" in line.text
+        return is_entry and mentions(_RECAP_TASKS, self.heading.text)
+
     def ends_at(self, line: NotesLine, below: NotesLine) -> bool:
         if self.section in ATTENDANCE:
             return not rolls.continues(self.heading, self.entries, line, below)
@@ -240,6 +246,9 @@ def with_sections(
                 _OpenSection(section, line, in_list and not line.text.endswith(":"))
             )
             yield section, None
+        elif stack and stack[-1].has_task(line):
+            stack[-1].add_line(line)
+            yield stack[-1].section, line
         elif labelled := list(_inline_attendance(line)):
             yield from labelled
             kind, names = labelled[-1]
@@ -266,6 +275,9 @@ def _with_plain_labels(lines: Sequence[NotesLine]) -> Iterator[NotesLine]:
     has_list = False
     remaining = _OPENING_LINES
     for at, (line, below) in enumerate(pairwise([*lines, _NO_LINE])):
+        if mentions(_RECAP_TASKS, line.text):
+            yield from lines[at:]
+            return
         first, *others = line.cells or [line.text]
         following = NotesLine(text=others[0]) if others else below
         # Within a list, "Anna Berg absent" is an entry.
