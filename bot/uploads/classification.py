@@ -10,6 +10,7 @@ from bot.domain.imports.agendas import classify_agenda
 from bot.domain.imports.classification import NOTES_THRESHOLD, classify_prose
 from bot.domain.imports.spreadsheets.evidence import is_clearly_a_table
 from bot.domain.minutes.notes import looks_like_notes
+from bot.domain.minutes.notes.template import places
 from bot.domain.practices import offline_form
 from bot.domain.whitepaper.markup.markers import MAX_BYTES, looks_like_a_draft
 from bot.domain.whitepaper.paper_import.manuscripts import looks_like_a_paper
@@ -50,6 +51,8 @@ def _classify(name: str, data: bytes) -> Classification:
         if is_table:
             return Classification(kind=ContentKind.TABLE)
         raise
+    if places.is_template(text):
+        return Classification(kind=ContentKind.NOTES, text=text)
     if not _is_csv(name) and (agenda := classify_agenda(name, text)):
         return agenda
     score = looks_like_notes(text)
