@@ -6,6 +6,8 @@
 // Published editions keep the look that they had.
 #let is-first-design = paper.design == ""
 #let is-dense = is-short and not is-first-design
+// Minutes fill each page, rather than keep tables, lists and their ending in one piece.
+#let is-flowing = paper.at("is_flowing", default: false)
 
 #let ink = rgb("#1b1f27")
 #let quiet = rgb("#4d5767")
@@ -301,7 +303,7 @@
           cells.map(nodes => table.cell(breakable: breakable, cell(nodes)))
         }
         let is-small = rows.len() <= 8 * columns.len() and fits(rows, 2000)
-        let is-whole = is-small and heights.sum(default: 0) < 1
+        let is-whole = not is-flowing and is-small and heights.sum(default: 0) < 1
         block(above: 1.2em, below: 1.6em, breakable: not is-whole, table(
           fill: (x, y) => if y == 0 { tint },
           columns: columns.map(width => if width <= 0 { auto } else { width * 1fr }),
@@ -411,7 +413,7 @@
 
 // The closing paragraphs stay together, so that the last page has more than a few lines.
 #let closing = 0
-#while closing < paper.body.len() {
+#while not is-flowing and closing < paper.body.len() {
   let last = paper.body.slice(-closing - 1)
   let is-text = last.first().at(0) in ("par", "heading", "list", "enum")
   if not is-text or not fits(last, 1800) { break }
@@ -427,7 +429,7 @@
   let introduces = node.at(0) == "par" and next.at(0) in kinds and fits(node, 500)
   // A short list stays with a labelled line after it, like the members with the contact.
   let is-short-list = not is-first-design and node.at(0) == "list" and fits(node, 2000)
-  if introduces or (is-short-list and has-label(next)) {
+  if introduces or (is-short-list and not is-flowing and has-label(next)) {
     block(sticky: true, breakable: false, width: 100%, walk((node,)))
   } else if is-short-list and is-booklet {
     block(breakable: false, walk((node,)))

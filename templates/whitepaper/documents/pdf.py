@@ -58,8 +58,12 @@ def is_available() -> bool:
     return find_spec("typst") is not None
 
 
-def render_pdf(markdown: str, *, pictures: Sequence[Picture] = ()) -> ExportedFile:
+def render_pdf(
+    markdown: str, *, pictures: Sequence[Picture] = (), is_flowing: bool = False
+) -> ExportedFile:
     """Return the paper as PDF; the same paper gives the same bytes.
+
+    With ``is_flowing``, tables, lists and the ending may break across pages.
 
     Raises:
         UnavailableError: Typst is not installed or could not compile the paper.
@@ -76,7 +80,8 @@ def render_pdf(markdown: str, *, pictures: Sequence[Picture] = ()) -> ExportedFi
     unprintable = set[str]()
     for _ in range(_MAX_ATTEMPTS):
         replacer = GlyphReplacer(without=unprintable)
-        data = json.dumps(_typst_data(content, replacer, pictures), ensure_ascii=False)
+        paper = _typst_data(content, replacer, pictures) | {"is_flowing": is_flowing}
+        data = json.dumps(paper, ensure_ascii=False)
         files = {"main.typ": program, "paper.json": data}
         with sandbox.exclusive():
             result = typeset(
