@@ -16,6 +16,9 @@ from bot.domain.whitepaper.markup.markers import MAX_BYTES
 
 SAVE_AS = "Please save it as a Word (.docx) or PDF file, or paste the text."
 IMAGES_LEFT_OUT = "I left out the images, and any text in them."
+# The title and page header of Convenor's minutes and template, and their footer.
+MINUTES_TITLE = re.compile(r"Minutes of M-\d+:")
+MINUTES_FOOTER = re.compile(r".+ · \d\d? \w+ \d{4}$")
 # Longer text in large or bold type is emphasis, such as a flyer's opening paragraph.
 _MAX_HEADING_LENGTH = 200
 _MAX_BOLD_HEADING = 100

@@ -9,6 +9,7 @@ from itertools import pairwise
 
 from bot.documents.blocks import (
     IMAGES_LEFT_OUT,
+    MINUTES_TITLE,
     left_out,
     with_visual_headings,
 )
@@ -16,7 +17,7 @@ from bot.documents.layout import Box, reading_order, text_blocks
 from bot.documents.pdf.grids import Grid
 from bot.documents.pdf.hyphens import LineJoiner
 from bot.documents.pdf.lines import Line, lines_of, with_drawn_bullet
-from bot.documents.pdf.margins import split_margins
+from bot.documents.pdf.margins import split_margins, without_own_margins
 from bot.documents.pdf.pages import PASTE_HINT, UNREADABLE, Page, read_pages
 from bot.documents.pdf.paragraphs import paragraphs
 from bot.documents.pdf.tables import split_tables
@@ -56,12 +57,16 @@ def read_pdf(data: bytes) -> Document:
     _require_text(lines, pages=sum(bool(page.lines) for page in pages))
     joiner = LineJoiner([line.text for line in lines])
     body_size = _usual_size(lines)
-    split = split_margins([*_distinct_lines(pages)], body_size)
+    texts = [*_distinct_lines(pages)]
+    is_own = any(MINUTES_TITLE.match(line.text) for line in texts[0])
+    if is_own:
+        texts = [without_own_margins(page, is_first=page is texts[0]) for page in texts]
+    split = split_margins(texts, body_size)
     ordered: list[list[Line]] = []
     for page, body in zip(pages, split.bodies, strict=True):
         ordered.append([])
         for panel in _panels(body, page.box):
-            tables, rest = split_tables(panel, page.grid, joiner)
+            tables, rest = split_tables(panel, page.grid, joiner, is_form=is_own)
             ordered[-1] += _in_reading_order(rest, tables, body_size)
         for turned in page.turned:
             ordered[-1] += _in_reading_order(turned, [], body_size)

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from itertools import islice, pairwise
 
+from bot.documents.blocks import MINUTES_FOOTER, MINUTES_TITLE
 from bot.documents.pdf.lines import Line
 
 _PAGE = (
@@ -77,6 +78,16 @@ def split_margins(pages: Sequence[Sequence[Line]], body_size: float) -> Pages:
                 running.setdefault(key, line)
         bodies.append([line for line in page if line not in dropped])
     return Pages(bodies, [*running.values()])
+
+
+def without_own_margins(page: Sequence[Line], *, is_first: bool) -> list[Line]:
+    """Return a page of Convenor's minutes or template without its header and footer."""
+    top = _before_gap(sorted(page, key=lambda line: -line.baseline))
+    foot = (line for line in page if line.baseline < _FOOT_HEIGHT)
+    own = [line for line in foot if MINUTES_FOOTER.match(line.text)]
+    if top and not is_first and MINUTES_TITLE.match(top[0].text):
+        own += [line for line in top if line.size == top[0].size]
+    return [line for line in page if line not in own]
 
 
 def _is_lone_footer(line: Line) -> bool:

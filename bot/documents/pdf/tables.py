@@ -3,6 +3,7 @@
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from functools import partial
 from itertools import pairwise
 from statistics import median
 
@@ -26,20 +27,25 @@ _Row = list[_Cell]
 
 
 def split_tables(
-    lines: Sequence[Line], grid: Grid, joiner: LineJoiner
+    lines: Sequence[Line], grid: Grid, joiner: LineJoiner, *, is_form: bool = False
 ) -> tuple[list[list[Line]], list[Line]]:
-    """Return the tables, each with one line for a row, and the remaining lines."""
+    """Return the tables, each with one line for a row, and the remaining lines.
+
+    In a form, a row may have only one cell filled in, and a header may have no rows.
+    """
     usual_size = median([line.size for line in lines] or [0])
     ruled = [
         rows
-        for rows in _group_rows([*_ruled_rows(lines, grid)])
-        if not _are_box_headings(rows, usual_size)
+        for rows in _group_rows([*_ruled_rows(lines, grid, is_form=is_form)])
+        if is_form or not _are_box_headings(rows, usual_size)
     ]
     rest = _without(lines, [row for rows in ruled for row in rows])
-    unruled = [_align(rows) for rows in _unruled_tables(rest)]
+    unruled = [_align(rows) for rows in _unruled_tables(rest, is_form=is_form)]
     rest = _without(rest, [row for rows in unruled for row in rows])
     tables = [*ruled, *unruled]
-    return [[_as_line(row, joiner) for row in rows] for rows in tables], rest
+    # A form's narrow columns wrap one long name more often than they list several.
+    as_line = partial(_as_line, joiner=joiner, has_lists=not is_form)
+    return [[*map(as_line, rows)] for rows in tables], rest
 
 
 def _are_box_headings(rows: Sequence[_Row], usual_size: float) -> bool:
@@ -60,19 +66,19 @@ def _box(lines: Sequence[Line]) -> Box:
     return Box.around([line.box for line in lines])
 
 
-def _as_line(row: _Row, joiner: LineJoiner) -> Line:
-    cells = tuple(_cell_text(cell, joiner) for cell in row)
+def _as_line(row: _Row, joiner: LineJoiner, *, has_lists: bool) -> Line:
+    cells = tuple(_cell_text(cell, joiner, has_lists=has_lists) for cell in row)
     lines = _lines(row)
     return replace(lines[0], text=" ".join(cells), cells=cells, box=_box(lines))
 
 
-def _cell_text(cell: _Cell, joiner: LineJoiner) -> str:
+def _cell_text(cell: _Cell, joiner: LineJoiner, *, has_lists: bool) -> str:
     texts = [line.text for line in cell]
-    is_list = len(cell) >= _MIN_NAMES and are_names(cell)
+    is_list = has_lists and len(cell) >= _MIN_NAMES and are_names(cell)
     return "; ".join(texts) if is_list else joiner.join(texts)
 
 
-def _ruled_rows(lines: Sequence[Line], grid: Grid) -> Iterator[_Row]:
+def _ruled_rows(lines: Sequence[Line], grid: Grid, *, is_form: bool) -> Iterator[_Row]:
     rows: dict[tuple[int, int, int], dict[int, _Cell]] = defaultdict(dict)
     for line in sorted(lines, key=lambda line: (-line.baseline, line.box.left)):
         middle = (line.box.bottom + line.box.top) / 2
@@ -83,7 +89,8 @@ def _ruled_rows(lines: Sequence[Line], grid: Grid) -> Iterator[_Row]:
     for (_, left, columns), cells in sorted(rows.items()):
         # Under "Present" and "Apologies", a lone name means nothing without its column.
         is_name = (left, columns) in started and all(map(are_names, cells.values()))
-        if (len(cells) > 1 or is_name) and all(map(_is_table_text, cells.values())):
+        is_row = len(cells) > 1 or is_name or is_form
+        if is_row and all(map(_is_table_text, cells.values())):
             started.add((left, columns))
             yield [cells.get(column, []) for column in range(columns)]
 
@@ -113,7 +120,7 @@ def _is_next_row(above: _Row, row: _Row) -> bool:
     return upper.shares_column(lower) and -1 < gap <= _MAX_ROW_GAP
 
 
-def _unruled_tables(lines: Sequence[Line]) -> Iterator[list[_Row]]:
+def _unruled_tables(lines: Sequence[Line], *, is_form: bool) -> Iterator[list[_Row]]:
     """Yield rows of cells that are drawn from left to right and start with a label."""
     # A row with an indented list below it heads that list, and must stay above it.
     rows = [
@@ -122,8 +129,14 @@ def _unruled_tables(lines: Sequence[Line]) -> Iterator[list[_Row]]:
         if len(row) > 1 and not (below and _is_indented_item(row[-1][0], below[0][0]))
     ]
     for table in _group_rows(rows):
-        if len(table) > 1 and all(map(_starts_with_label, table)):
+        is_header = is_form and all(line.is_bold for line in _lines(table[0]))
+        labelled = (row for row in table if not _skips_first_column(row, table[0]))
+        if (len(table) > 1 or is_header) and all(map(_starts_with_label, labelled)):
             yield table
+
+
+def _skips_first_column(row: _Row, header: _Row) -> bool:
+    return abs(_box(row[0]).left - _box(header[1]).left) < 1
 
 
 def _drawn_rows(lines: Sequence[Line]) -> list[_Row]:

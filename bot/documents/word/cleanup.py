@@ -23,6 +23,7 @@ from bot.documents.word.package import (
     text_of,
     value,
 )
+from bot.domain.common.files.documents import BLANK_CONTROL
 from bot.domain.whitepaper.paper_import.reimport import Loss, LossKind
 
 INSERTED = (f"{W}ins", f"{W}moveTo")
@@ -83,7 +84,8 @@ def _remove_prompts(story: Xml) -> None:
     """Remove what a content control shows until it is filled in."""
     for flag in filter(is_on, [*story.iter(f"{W}showingPlcHdr")]):
         control = next(flag.iterancestors(f"{W}sdt"), None)
-        if control is None:
+        # Ours have no prompt, so their text counts even if the flag was left on.
+        if control is None or value(control, "sdtPr", "tag") == BLANK_CONTROL:
             continue
         for node in [*control.iter(f"{W}t", f"{W}drawing")]:
             # A control inside it may have been filled in.

@@ -5,8 +5,13 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from bot.documents.archive import TOO_LONG, OfficeArchive, W
-from bot.documents.blocks import IMAGES_LEFT_OUT, left_out
-from bot.documents.word import outline, tables
+from bot.documents.blocks import (
+    IMAGES_LEFT_OUT,
+    MINUTES_FOOTER,
+    MINUTES_TITLE,
+    left_out,
+)
+from bot.documents.word import date_pickers, outline, tables
 from bot.documents.word.body import PARAGRAPHS, BodyReader, WordBody, replace_reserved
 from bot.documents.word.cleanup import DELETED, INSERTED, simplify
 from bot.documents.word.comments import Remark, all_comments, open_threads
@@ -43,7 +48,8 @@ class WordDocument(Document):
     """A Word file, with its tracked changes accepted and rejected.
 
     ``blocks`` has them accepted. ``comments`` has the open threads, by the id of their
-    first comment; ``has_comments`` counts resolved ones too.
+    first comment; ``has_comments`` counts resolved ones too. If there are date pickers,
+    blocks and tables come from ``dated``, in which their dates are spelt out.
     """
 
     accepted: WordBody
@@ -52,6 +58,7 @@ class WordDocument(Document):
     comments: Mapping[str, Remark]
     bookmarks: Sequence[str]
     has_comments: bool = False
+    dated: WordBody | None = None
 
     def paragraphs(self) -> Iterator[TextBlock]:
         """Yield every paragraph by itself, including those in tables."""
@@ -74,7 +81,8 @@ class WordDocument(Document):
             notes.append("Comments were skipped.")
         if _has_hidden_text(self.accepted):
             notes.append("Hidden text was skipped.")
-        grids = map(tables.as_grid, self.accepted.root.find("table"))
+        body = self.dated or self.accepted
+        grids = map(tables.as_grid, body.root.find("table"))
         return [*grids, SheetGrid(rows=[], notes=notes)]
 
 
@@ -101,11 +109,13 @@ def read_word_document(archive: OfficeArchive) -> WordDocument:
     bookmarks = [
         mark.get(f"{W}name", "") for mark in package.document.iter(f"{W}bookmarkStart")
     ]
+    has_pickers = package.document.find(date_pickers.PICKERS) is not None
     accepted = _body(package, accept=True)
     del package  # frees its trees before they are parsed again
     rejected = _body(WordPackage(archive), accept=False) if changes else accepted
+    dated = _dated_body(WordPackage(archive)) if has_pickers else None
     return WordDocument(
-        blocks=outline.blocks_of(accepted.root),
+        blocks=outline.blocks_of((dated or accepted).root),
         omissions=tuple(_omissions(accepted, has_comments=has_comments)),
         accepted=accepted,
         rejected=rejected,
@@ -113,6 +123,7 @@ def read_word_document(archive: OfficeArchive) -> WordDocument:
         comments=comments,
         bookmarks=bookmarks,
         has_comments=has_comments,
+        dated=dated,
     )
 
 
@@ -120,6 +131,11 @@ def read_word_document(archive: OfficeArchive) -> WordDocument:
 def with_changes_by(data: bytes, authors: Collection[str]) -> WordBody:
     """Return the text of a readable file with only these authors' changes accepted."""
     return _body(WordPackage(data), accept=True, authors=authors)
+
+
+def _dated_body(package: WordPackage) -> WordBody:
+    date_pickers.spell_out(package.document)
+    return _body(package, accept=True)
 
 
 def _body(
@@ -161,11 +177,19 @@ def _has_hidden_text(body: WordBody) -> bool:
     return any(loss.kind == LossKind.HIDDEN for loss in body.losses)
 
 
+def _written_margins(texts: list[str]) -> list[str]:
+    """Return the headers and footers that have words, other than Convenor's own."""
+    if any(map(MINUTES_TITLE.match, texts)):
+        texts = [text for text in texts if not MINUTES_TITLE.match(text)]
+        texts = [text for text in texts if not MINUTES_FOOTER.match(text)]
+    return [text for text in texts if any(map(str.isalpha, text))]
+
+
 def _omissions(body: WordBody, *, has_comments: bool) -> Iterator[str]:
     for kind, what in _LEFT_OUT.items():
         texts = [loss.text for loss in body.losses if loss.kind == kind]
-        if kind is LossKind.MARGIN:  # an empty one or a page number is no loss
-            texts = [text for text in texts if any(map(str.isalpha, text))]
+        if kind is LossKind.MARGIN:
+            texts = _written_margins(texts)
         if texts:
             yield left_out(what, texts)
     if _has_hidden_text(body):

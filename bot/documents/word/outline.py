@@ -1,7 +1,9 @@
 """Reduces the tree of a Word file to headings, paragraphs, items, rows and notes."""
 
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from typing import NamedTuple
 
 from bot.documents.blocks import as_cell, link_note, with_visual_headings
 from bot.documents.word.body import NOTE_MARK, PARAGRAPHS
@@ -13,8 +15,15 @@ _LEVELS = {f"h{level}": level for level in range(1, 7)}
 _PLAIN_HYPHENS = str.maketrans({"\u2011": "-", "\xad": None})
 # A heading need not have a style: 14 pt above 11 pt text counts as one too.
 _HEADING_SIZE_RATIO = 1.25
+# A longer merged cell is running text, and not a value that its rows share.
+_MAX_SHARED_LENGTH = 300
 # Raised digits stay raised: 10³ is not 103.
 _SUPERSCRIPTS = str.maketrans("0123456789", "⁰¹²³⁴⁵⁶⁷⁸⁹")
+
+
+class _Cell(NamedTuple):
+    blocks: list[TextBlock]
+    width: int
 
 
 def blocks_of(root: HtmlElement) -> tuple[TextBlock, ...]:
@@ -70,25 +79,55 @@ def _blocks(element: HtmlElement) -> Iterator[TextBlock]:
     if element.tag in PARAGRAPHS:
         yield paragraph(element, with_links=True)
     elif element.tag == "table":
-        for line in element.elements():
-            yield from _row(line)
+        yield from _rows(element)
         yield TextBlock("")
     else:
         for child in element.elements():
             yield from _blocks(child)
 
 
-def _row(line: HtmlElement) -> Iterator[TextBlock]:
-    cells = [[*_blocks(cell)] for cell in line.elements()]
+def _rows(table: HtmlElement) -> Iterator[TextBlock]:
+    """Yield a table's rows; a cell that spans several applies to each of them."""
+    below: dict[int, dict[int, _Cell]] = defaultdict(dict)
+    for at, line in enumerate(table.elements()):
+        merged = below.pop(at, {})
+        own = {}
+        column = 0
+        for element in line.elements():
+            while column in merged:
+                column += merged[column].width
+            cell = _Cell([*_blocks(element)], int(element.attributes.get("colspan", 1)))
+            own[column] = cell
+            for offset in range(1, int(element.attributes.get("rowspan", 1))):
+                below[at + offset][column] = _shared(cell)
+            column += cell.width
+        yield from _row(_with_merged(own, merged))
+
+
+def _shared(cell: _Cell) -> _Cell:
+    """Return what a merged cell says in its further rows."""
+    is_long = sum(len(block.text) for block in cell.blocks) > _MAX_SHARED_LENGTH
+    return _Cell([], cell.width) if is_long or _is_page_column(cell.blocks) else cell
+
+
+def _with_merged(own: dict[int, _Cell], merged: dict[int, _Cell]) -> list[_Cell]:
+    is_frame = len(own) == 1 and not any(cell.blocks for cell in merged.values())
+    if not merged or is_frame or not any(as_text(c.blocks) for c in own.values()):
+        return [*own.values()]
+    return [cell for _, cell in sorted((own | merged).items())]
+
+
+def _row(line: Sequence[_Cell]) -> Iterator[TextBlock]:
+    cells = [cell.blocks for cell in line]
     # A single cell is a frame around text, or a heading across the table.
     if len(cells) == 1 or any(map(_is_page_column, cells)):
         for blocks in cells:
             yield from blocks
         return
     texts = []
-    for cell, blocks in zip(line.elements(), cells, strict=True):
-        texts.append(as_cell(blocks))
-        texts += [""] * (int(cell.attributes.get("colspan", 1)) - 1)
+    for cell in line:
+        texts.append(as_cell(cell.blocks))
+        texts += [""] * (cell.width - 1)
     yield replace(row(texts), cell_texts=tuple(map(as_text, cells)))
 
 

@@ -8,6 +8,8 @@ from itertools import pairwise
 from bot.domain.common.pasting.wrapped_links import unwrap_links
 from bot.domain.common.text import clean_with_tabs
 
+# The tag of Convenor's content controls in Word, which are blank until filled in.
+BLANK_CONTROL = "convenor-blank"
 # Markdown has six levels of heading; "#######" would be printed as text.
 _MAX_DEPTH = 6
 _MARKDOWN_RULE = re.compile(r"\| ?:?---")
