@@ -32,6 +32,7 @@ from storage.tables.groups import (
     ErasureRow,
     FormerMemberRow,
     MembershipRow,
+    NicknameRow,
     PersonRow,
     SigCounterRow,
     SigObjectivesRow,

@@ -215,6 +215,17 @@ class ClusterProposalRow(Table, OfGroup, Versioned, table=True):
     decided_by: Mentioned = optional_fk("person.id")
 
 
+class NicknameRow(Table, OfGroup, table=True):
+    """Another name of a person or a cluster. Redaction can make two the same."""
+
+    __kept__ = RetentionPolicy(DataPurpose.MEETINGS, "nicknames")
+    __table_args__ = (sa.Index(None, "sig_id"),)
+
+    name: UserText[str]
+    person_id: int | None = parent_fk("person.id", default=None)
+    cluster_id: int | None = parent_fk("cluster.id", default=None)
+
+
 class ErasureRow(Table, WithId, table=True):
     """An erasure that has yet to be applied to Slack and the database's files."""
 

@@ -7,6 +7,7 @@ from contextlib import closing
 from dataclasses import replace
 from pathlib import Path
 
+from bot.domain.group.owners import Nickname
 from bot.domain.practices.images import Picture
 from bot.services.group import form_drafts
 from bot.services.group.members import Origin
@@ -15,6 +16,7 @@ from storage import migrate, surveys
 from storage.common import epochs, installations
 from storage.common.database import open_database
 from storage.common.installations import Installation
+from storage.group import nicknames
 from storage.practices import records as practices
 from storage.practices import survey_links
 from storage.whitepaper import editions
@@ -69,6 +71,8 @@ def fill_remaining(scene):
     with scene.database.begin() as session:
         epochs.add(session, epochs.first_epoch(session, clock()))
         sig_id = scene.sig.id
+        member = scene.callers["member"].person
+        nicknames.save(session, sig_id, Nickname(name="Kasia", person_id=member.id))
         picture = Picture(name="a.png", alt="A", content=b"\x89PNG")
         survey = surveys.list_surveys(session, sig_id)[0]
         practice = practices.get(session, sig_id, 1)

@@ -1,7 +1,7 @@
 """Resolves owners and attendees, as people write them, to people and clusters.
 
 The most exact reading wins: a full name or a cluster's name, then part of a person's
-name, initials, a country or city, and last part of a cluster's name.
+name, initials, a country or city, part of a cluster's name, and last a nickname.
 """
 
 import re
@@ -18,6 +18,7 @@ from bot.domain.common.personal_data.person_names import (
     initials,
     name_words,
 )
+from bot.domain.common.personal_data.privacy import NAME_LIMIT
 from bot.domain.common.places import country_names
 from bot.domain.group.clusters import Cluster
 from bot.domain.group.members import Member
@@ -43,6 +44,14 @@ _ROLES = {
 # Words common to many cluster names, which do not identify any of them.
 _GENERIC = frozenset(
     "cluster health the of and for de life science sciences".split()  # noqa: SIM905
+)
+# Words that mean someone else each time.
+_VAGUE = re.compile(
+    r"\b(?:i|me|my|myself|we|us|our|you|your|he|him|his|she|her|it|they|them|their|or"
+    r"|(?:some|any|no|every)(?:one|body)?|none|who(?:ever)?|all|each|both|others?|rest"
+    r"|t ?b ?[acd]|to be|n ?[an]|unknown|unassigned|open|pending|same|ditto|above"
+    r"|volunteers?|hosts?|owners?|authors?|team|clusters|members|partners"
+    r"|ich|wir|jemand|niemand|offen|je|moi|nous|quelqu|ik|wij|iemand|yo|alguien)\b"
 )
 _SEPARATOR = re.compile(
     r"(?:[,;/&+]|\s(?:and|und|et|en|y|with|mit|avec)\s|\s(?=@))(?![^()]{0,80}\))"
@@ -102,6 +111,20 @@ class OwnerMatch:
         return self.is_all or bool(self.candidates)
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Nickname:
+    """Another name that notes use for a person, or else for a cluster."""
+
+    name: str
+    person_id: int | None = None
+    cluster_id: int | None = None
+
+    @property
+    def words(self) -> tuple[str, ...]:
+        """What all spellings of the name have in common."""
+        return tuple(name_words(self.name))
+
+
 def means_everyone(text: str) -> bool:
     """Whether this is "all", "each cluster" or the like, in any supported language."""
     return bool(_EVERYONE.fullmatch(" ".join(name_words(text))))
@@ -116,12 +139,37 @@ def split_owners(text: str) -> tuple[str, ...]:
 class OwnerIndex:
     """The people and clusters of one group, looked up by how people write them."""
 
-    def __init__(self, members: Iterable[Member], clusters: Iterable[Cluster]) -> None:
+    def __init__(
+        self,
+        members: Iterable[Member],
+        clusters: Iterable[Cluster],
+        nicknames: Iterable[Nickname] = (),
+    ) -> None:
         self._clusters = {cluster.id: cluster for cluster in clusters}
         self._members = [member for member in members if member.is_active]
+        self._nicknames = {each.words: each for each in nicknames if each.words}
 
     def resolve(self, text: str) -> OwnerMatch:
         """Return who one name means. "Anna (THC)" picks the Anna of that cluster."""
+        match = self._resolve_name(text)
+        if match.is_known or not self._nicknames:
+            return match
+        nickname = self._nicknames.get(tuple(name_words(text)))
+        if nickname is None:
+            return match
+        members = (m for m in self._members if m.person.id == nickname.person_id)
+        clusters = (c for c in self._clusters.values() if c.id == nickname.cluster_id)
+        owners = self._owners(members, clusters)
+        return OwnerMatch(text=match.text, candidates=tuple(owners))
+
+    def can_remember(self, text: str) -> bool:
+        """Whether a text is a single name, which matches no one unless remembered."""
+        phrase = " ".join(name_words(text))
+        is_name = bool(re.search("[a-z]{2}", phrase)) and len(text) <= NAME_LIMIT
+        is_vague = "?" in text or _VAGUE.search(phrase) or split_owners(text)[1:]
+        return is_name and not is_vague and not self._resolve_name(text).is_known
+
+    def _resolve_name(self, text: str) -> OwnerMatch:
         text = text.strip()
         if len(text) > MAX_NAME:
             return OwnerMatch(text=text)
@@ -156,7 +204,8 @@ class OwnerIndex:
         if len(clusters) == 1:
             colleagues = [owner for owner in owners if owner.cluster == clusters[0]]
             # A full name matches even if the organisation differs.
-            by_full_name = owners if len(name_words(name)) > 1 else []
+            is_full = len(name_words(name)) > 1 and self._resolve_name(name).is_known
+            by_full_name = owners if is_full else []
             owners = colleagues or by_full_name or [Owner(cluster=clusters[0])]
         return OwnerMatch(text=name.strip(), candidates=tuple(owners))
 

@@ -6,11 +6,13 @@ The names in Slack profiles are not stored: callers pass them in from a cache.
 from collections.abc import Collection, Mapping
 from dataclasses import replace
 
+from bot.domain.common.text import normalise_line
 from bot.domain.group.guests import has_expired
 from bot.domain.group.members import Member
-from bot.domain.group.owners import Owner, OwnerIndex
+from bot.domain.group.owners import Nickname, Owner, OwnerIndex
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, query
 from storage.group import guests as guest_rows
+from storage.group import nicknames as nickname_rows
 from storage.group.directory import Directory
 
 # Full names by Slack user id.
@@ -27,7 +29,23 @@ def user_ids(work: UserUnitOfWork) -> tuple[str, ...]:
 
 def index_of(work: UnitOfWork, names: SlackNames) -> OwnerIndex:
     """Return the index of everyone who can currently be assigned an action."""
-    return OwnerIndex(named_members(work, names), work.active_clusters())
+    nicknames = nickname_rows.of_group(work.session, work.sig.id)
+    return OwnerIndex(named_members(work, names), work.active_clusters(), nicknames)
+
+
+def remember_name(
+    work: UnitOfWork, written: str, key: str, names: SlackNames | None = None
+) -> None:
+    """Remember that a name means the person or cluster with this key.
+
+    Nothing is stored for an unknown key, a vague word, or a name that matches anyway.
+    """
+    name = normalise_line(written).strip("@.,: ")
+    person_id, cluster_id = work.directory().find(key)
+    index = OwnerIndex(named_members(work, names or {}), work.active_clusters())
+    if (person_id or cluster_id) and index.can_remember(name):
+        nickname = Nickname(name=name, person_id=person_id, cluster_id=cluster_id)
+        nickname_rows.save(work.session, work.sig.id, nickname)
 
 
 def named_members(work: UnitOfWork, names: SlackNames) -> list[Member]:

@@ -9,6 +9,7 @@ from bot.domain.common.errors import NotFoundError
 from bot.domain.common.form_input import FormReader
 from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import LEADERS, Actor, Permission, Role
+from bot.domain.common.personal_data.person_names import bare_name, form_of
 from bot.domain.common.personal_data.privacy import (
     NAME_LIMIT,
     Consent,
@@ -36,6 +37,7 @@ from storage.common.database import Database
 from storage.group import fingerprints
 from storage.group import members as member_rows
 from storage.group import networks as network_rows
+from storage.group import nicknames as nickname_rows
 from storage.group import sigs as sig_rows
 from storage.group import themes as theme_rows
 from storage.group.directory import former_identifiers
@@ -51,6 +53,7 @@ _UNCONFIRMED_NAME = (
     "Comments in Word files are matched by name, and I can't confirm yours. If you've "
     "made any, please ask the chair for them."
 )
+_REDACTED_LAST = {"membership", "nickname"}
 _NO_DATA = "This group hasn't stored any data about {}."
 
 
@@ -101,7 +104,8 @@ def copy(
         person = replace(person, display_name="")
         if not person.user_id:
             data["not included"] = [{"note": _UNCONFIRMED_NAME}]
-    identifiers = _identifiers(work, person, names, member_names)
+    # A nickname is no proof that they wrote a comment.
+    identifiers = _identifiers(work, person, names, member_names, with_nicknames=False)
     in_files = word_files.written_by(work.session, work.sig.id, person.id, identifiers)
     for category, rows in in_files.items():
         if rows:
@@ -249,8 +253,8 @@ def _redact_texts(
 ) -> set[RowVersion]:
     """Redact a person from all texts in short transactions; return the rows checked.
 
-    Searching is the slow part of an erasure, so it holds no lock. Memberships are left
-    to the final step, so that the address to search for survives a crash.
+    Searching is the slow part of an erasure, so it holds no lock. Memberships and
+    nicknames are left to the final step, so that what to search for survives a crash.
     """
     with db.begin() as session:  # these steps need the name to be still there
         sig_rows.lock(session, sig_id)
@@ -259,7 +263,9 @@ def _redact_texts(
         redaction.rename_keys(session, sig_id, identifiers)
     with db.read() as session:
         all_batches = redaction.batches(session, sig_id)
-        batches = [batch for batch in all_batches if batch.table.name != "membership"]
+        batches = [
+            each for each in all_batches if each.table.name not in _REDACTED_LAST
+        ]
     for batch in batches:
         with db.read() as session:
             has_traces = redaction.has_traces(session, batch, identifiers)
@@ -301,15 +307,19 @@ def _identifiers(
     person: Person,
     names: Collection[str],
     member_names: Mapping[str, str] | None = None,
+    *,
+    with_nicknames: bool = True,
 ) -> PersonIdentifiers:
     group = work.session, work.sig.id
     common = [work.sig.name, *(theme.label for theme in theme_rows.themes(*group))]
     common += [cluster.name for cluster in work.clusters()]
     common += [network.name for network in network_rows.networks(*group)]
-    given = [name.strip() for name in (person.display_name, *names)]
-    full = full_names(given, common=common)
-    nicknames = [*dict.fromkeys(name.title() for name in given if name.isalpha())]
     others = privacy_reviews.other_names(work, member_names or {}, besides=person.id)
+    remembered = _nicknames(work, person, others) if with_nicknames else []
+    given = [name.strip() for name in (person.display_name, *names)]
+    full = full_names(given + remembered, common=common)
+    nicknames = [*dict.fromkeys(name.title() for name in given if name.isalpha())]
+    nicknames += [name for name in remembered if name not in full + nicknames]
     address = privacy_queries.address(*group, person.id)
     return PersonIdentifiers(
         account=person.user_id or "",
@@ -317,6 +327,15 @@ def _identifiers(
         nicknames=nicknames,
         namesakes=namesakes_of(full + nicknames, others),
     )
+
+
+def _nicknames(work: UnitOfWork, person: Person, others: Sequence[str]) -> list[str]:
+    """Return a person's remembered names, except those that another member now has."""
+    stored = nickname_rows.of_group(work.session, work.sig.id)
+    own = [bare_name(each.name) for each in stored if each.person_id == person.id]
+    for other in others:
+        own = [name for name in own if " " not in name or not form_of(name, other)]
+    return own
 
 
 def _with_header_addresses(

@@ -129,6 +129,7 @@ EXCLUDED: Mapping[str, str] = {
     "former_member": "whoever left the group is in no file",
     "group_page": "a canvas in the workspace of this server",
     "mailbox": "an address is personal, and links are signed for this server",
+    "nickname": "what notes call somebody is personal and asked for again",
     "picture": "no text, and larger than all the rest",
     "stored_picture": "the bytes of pictures",
     "home_tab": "what App Home shows somebody; it is read anew",
