@@ -21,12 +21,10 @@ from templates.common.words import long_date
 from templates.meetings.cards import template_button
 from templates.meetings.formatting import bold_title
 from templates.minutes.printing import in_design
+from templates.minutes.word_form import as_form
 from templates.whitepaper.documents.word_export import word
 
 _EMPTY_ROWS = 4
-# Columns follow the average length of their cells, so the headers of those that start
-# out empty are padded by this many characters for each row.
-_WIDTHS = {"No.": 4, "Action": 45, "Who": 14, "Due": 14, "Status": 18, "Approved?": 15}
 _ITEM_KINDS = {
     places.APPROVALS: AgendaKind.MINUTES_APPROVAL,
     places.ACTIONS: AgendaKind.ACTION_REVIEW,
@@ -47,7 +45,7 @@ def word_file(template: MinutesTemplate) -> OutgoingFile:
     design = template.design
     text = in_design(_markdown(template, padding="&nbsp;"), template.meeting, design)
     exported = word.render_docx(text, pictures=design.pictures)
-    return _file(template, "docx", exported.content)
+    return _file(template, "docx", as_form(exported.content))
 
 
 def _file(template: MinutesTemplate, form: str, content: bytes) -> OutgoingFile:
@@ -72,7 +70,7 @@ def _markdown(template: MinutesTemplate, *, padding: str) -> str:
         if not rows:
             continue
         table = [f"*{places.HINTS[heading]}*"] if heading in places.HINTS else []
-        table.append("\n".join(_table(columns, rows, padding)))
+        table.append("\n".join(_table(columns, rows)))
         own = (
             title for title, kind in items.items() if kind == _ITEM_KINDS.get(heading)
         )
@@ -119,11 +117,8 @@ def _tables(
     yield places.FINISHED, places.FINISHED_COLUMNS, finished
 
 
-def _table(
-    columns: Sequence[str], rows: Sequence[Sequence[str]], padding: str
-) -> Iterator[str]:
-    header = (name + padding * _WIDTHS.get(name, 0) * len(rows) for name in columns)
-    yield f"| {' | '.join(header)} |"
+def _table(columns: Sequence[str], rows: Sequence[Sequence[str]]) -> Iterator[str]:
+    yield f"| {' | '.join(columns)} |"
     yield "|" + " --- |" * len(columns)
     for row in rows:
         cells = [*map(markdown_inline, row), *[""] * (len(columns) - len(row))]

@@ -52,7 +52,9 @@ def pdf_file(record: MinutesSource, design: GroupDesign) -> OutgoingFile:
         return OutgoingFile(
             name=f"{page.name.removesuffix('.html')}.pdf",
             title=f"Minutes of {record.meeting.ref}",
-            content=pdf.render_pdf(text, pictures=design.pictures).content,
+            content=pdf.render_pdf(
+                text, pictures=design.pictures, is_flowing=True
+            ).content,
         )
     return page
 

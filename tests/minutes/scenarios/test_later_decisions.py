@@ -46,9 +46,10 @@ def test_posted_minutes_follow_a_rewording(group):
 
 def test_member_sees_where_the_notes_have_another_wording(group, slack):
     reword(group, "D-1", "The fee is 275 euros.")
-    group.chair.press(group.paste(NOTES.replace("250", "300")), "Use my notes")
-    preview = group.wait_for(group.chair, "your notes apply")
-    group.chair.choose(preview, block_of(preview, "300 euros")["block_id"], [])
+    preview = group.resend(NOTES.replace("250", "300"))
+    group.chair.choose(
+        preview, block_of(preview, "Changes the wording")["block_id"], []
+    )
     group.save(preview)
 
     member = slack.person("UMEMBER")

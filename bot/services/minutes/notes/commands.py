@@ -18,6 +18,7 @@ from bot.domain.minutes.imports import ImportedItem, NotesImport, NotesItemKind
 from bot.domain.minutes.notes.template.places import prepared_at
 from bot.domain.minutes.questions import answers_of
 from bot.domain.scheduling.planning import new_meeting, start_fields
+from bot.services.group import owners
 from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import UserUnitOfWork, command
 from bot.services.meetings.lookup import get_by_number
@@ -66,6 +67,7 @@ def save(
     shown = draft.stored_attendance or meeting.attendance
     save_attendance(work, meeting, draft.attendance, shown)
     saved = records.save_items(work, meeting, draft)
+    _remember_names(work, draft, names or {})
     decided = _approve(work, meeting, draft, names or {})
     drafts.delete(work, draft)
     record = record_to_print(work, number, is_added=is_added)
@@ -120,6 +122,13 @@ def _result(
         approvals=(*decided, *_overlooked(draft)),
         **saved.counts,
     )
+
+
+def _remember_names(work: UserUnitOfWork, draft: NotesDraft, names: SlackNames) -> None:
+    for item in draft.items:
+        for name, key in item.identified.items():
+            if item.selected and key in item.owners:
+                owners.remember_name(work, name, key, names)
 
 
 def _overlooked(draft: NotesDraft) -> Iterator[Approval]:
