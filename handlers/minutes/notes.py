@@ -89,8 +89,6 @@ def receive(
     from the file.
     """
     draft = _read(request, text, file_name, held)
-    if draft.is_template:  # its page header only repeats the title
-        omissions = tuple(each for each in omissions if "Minutes of M-" not in each)
     show(request, replace(draft, omissions=omissions))
 
 

@@ -48,7 +48,6 @@ def propose(
 ) -> NotesDraft:
     """Return the draft with its items, matched with the stored records."""
     history = statements.load_history(work, meeting, draft.held_on)
-    directory = work.directory()
     decisions = _decisions(parsed, meeting, earlier, history)
     approved = {ref: None for each in earlier if draft.text for ref in each.approved}
     if parsed.approvals and (
@@ -59,22 +58,7 @@ def propose(
     dropped = list(_withdrawals(decisions, history)) if draft.text else []
     withdrawn = {item.numbers for item in dropped if item.selected}
     decisions = [item for item in decisions if item.numbers not in withdrawn]
-    dated = (
-        replace(each, due=statements.due_date(work, each.due_text, draft.held_on))
-        if each.due_text and not each.due
-        else each
-        for each in parsed.actions
-    )
-    actions = [_action(each, index, directory, history) for each in dated]
-    prepared = prepared_at(draft.text)
-    untouched = 0
-    if parsed.is_template:
-        rows = zip(parsed.actions, actions, strict=True)
-        written = prefilled.mark(work, rows, history, prepared)
-        untouched = len(
-            {item.row for item in actions if item.row} - {item.row for item in written}
-        )
-        actions = written
+    actions, untouched = _actions(work, draft, parsed, index, history)
     actions = [
         replace(item, selected=False)
         if _is_settled(item, draft, history, earlier)
@@ -98,6 +82,30 @@ def propose(
         unclear=parsed.unclear,
         basis=statement_rows.version(work.session, work.sig.id),
     )
+
+
+def _actions(
+    work: UnitOfWork,
+    draft: NotesDraft,
+    parsed: ParsedNotes,
+    index: OwnerIndex,
+    history: History,
+) -> tuple[list[NotesItem], int]:
+    """Return the actions, and the number of rows that a template leaves untouched."""
+    directory = work.directory()
+    dated = (
+        replace(each, due=statements.due_date(work, each.due_text, draft.held_on))
+        if each.due_text and not each.due
+        else each
+        for each in parsed.actions
+    )
+    actions = [_action(each, index, directory, history) for each in dated]
+    if not parsed.is_template:
+        return actions, 0
+    rows = zip(parsed.actions, actions, strict=True)
+    written = prefilled.mark(work, rows, history, prepared_at(draft.text))
+    numbered = {item.row for item in actions if item.row}
+    return written, len(numbered - {item.row for item in written})
 
 
 def _with_doubts(

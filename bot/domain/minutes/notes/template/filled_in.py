@@ -98,7 +98,8 @@ class FilledInReader:
                 is_read = readers[line.place](line)
             elif line.place is Place.PROSE:  # beside a table, or a row without columns
                 is_entry = listed_numbers(line.text)[0] or _is(_MISTYPED, line.text)
-                is_read = not (is_in_table or is_entry)
+                is_blank_row = _SUBJECT.fullmatch(line.text)  # as a PDF may have it
+                is_read = bool(is_blank_row) or not (is_in_table or is_entry)
             if not is_read:
                 self._unread.append(_quoted(line))
                 self._ask_about(line)
