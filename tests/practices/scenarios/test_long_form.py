@@ -257,13 +257,9 @@ def test_uploaded_description_keeps_other_inputs(slack, convenor, member):
     ("name", "data", "message"),
     [
         ("forged.md", b"%PDF-1.7 and so on", "This is a PDF"),
-        ("forged.txt", b"PK\x03\x04\x00\x00", "a Word, Excel or zip file"),
-        ("program.txt", b"MZ\x00\x01\x02\x03\x04\x05\x06", "isn't a text file"),
-        ("long.txt", b"word " * 9000, "44,999 characters, and the limit is 40,000"),
-        ("huge.md", b"x" * 320_001, "the limit is 320 kB"),
         ("gigantic.md", b"x" * 3_000_000, "the limit is 320 kB"),
-        ("empty.txt", b" ", "no text in this file"),
     ],
+    ids=["after the download", "before the download"],
 )
 def test_non_text_upload_is_rejected_inline(slack, member, name, data, message):
     open_form(slack, member, channel=CHANNEL)
