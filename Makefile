@@ -69,7 +69,7 @@ test: $(TOOLS)  ## every feature, without extended, slow, browser, crash and Pos
 test-rest: $(TOOLS) semantic  ## what `make test` leaves out
 	$(PYTEST) --part rest --every-database
 
-test-ci: $(TOOLS) semantic  ## the same, with one database for each use case and few seeds
+test-ci: $(TOOLS) semantic  ## the same, with one database for each use case, and fewer seeds and examples
 	$(PYTEST) --part ci
 
 test-all: $(TOOLS) semantic  ## every test, on both databases

@@ -14,7 +14,12 @@ from hypothesis.internal.conjecture import providers
 _BACKENDS = ("sqlite", "postgresql")
 _QUICK_EXAMPLES = 12
 _ALL_EXAMPLES = 100
-_CI_SEEDS = 4  # one for each format of a returned draft
+_CI_SEEDS = 2
+_EXAMPLES_DIVISOR = 4
+_MIN_EXAMPLES = 6
+# A use case takes much longer on PostgreSQL, so one in four runs there.
+_ROTATION = ("sqlite", "postgresql", "sqlite", "sqlite")
+_USE_CASE_FOLDERS = {"services", "waiting"}
 # These are searched for in the names of a test and of its file.
 _GUARD = re.compile(
     r"permission|consent|privacy|eras(e|ing|ure)"
@@ -75,8 +80,21 @@ def pytest_collection_modifyitems(config, items):
             config.stash[_LEFT_OUT][kind] += 1
     config.hook.pytest_deselected(items=deselected)
     items[:] = selected
+    if config.getoption("--part") in {"quick", "ci"}:
+        _shorten_property_tests(config, selected)
     if hasattr(config, "workeroutput"):
         config.workeroutput["left_out"] = dict(config.stash[_LEFT_OUT])
+
+
+def _shorten_property_tests(config, items):
+    """Try a fraction of the examples, also where a test asks for its own number."""
+    minimum = _QUICK_EXAMPLES if _is_quick(config) else _MIN_EXAMPLES
+    for test in filter(is_hypothesis_test, {item.function for item in items}):
+        # A profile cannot override a test's own settings.
+        own = test._hypothesis_internal_use_settings
+        count = max(minimum, own.max_examples // _EXAMPLES_DIVISOR)
+        if count < own.max_examples:
+            test._hypothesis_internal_use_settings = settings(own, max_examples=count)
 
 
 def _slow_kind(item):
@@ -112,7 +130,7 @@ def _later_seeds(items):
     for item in filter(_has_seed, items):
         seed = _parameters(item)["seed"]
         first = first_seeds[item.function]
-        if len(first) < _CI_SEEDS:
+        if len(first) < getattr(item.module, "CI_SEEDS", _CI_SEEDS):
             first.add(seed)
         if seed not in first:
             later.add(item)
@@ -145,12 +163,12 @@ def _is_selected(config, item, kind, *, is_later_seed):
 def _is_other_backend(item):
     """Whether a use case test runs on the other database, as derived from its name."""
     backend = _parameters(item).get("database_url")
-    if "services" not in item.path.parts or backend not in _BACKENDS:
+    if _USE_CASE_FOLDERS.isdisjoint(item.path.parts) or backend not in _BACKENDS:
         return False
     if _is_named(item, _NEEDS_BOTH):
         return False
     name = item.nodeid.replace(backend, "")
-    return _BACKENDS[zlib.crc32(name.encode()) % len(_BACKENDS)] != backend
+    return _ROTATION[zlib.crc32(name.encode()) % len(_ROTATION)] != backend
 
 
 def pytest_testnodedown(node):

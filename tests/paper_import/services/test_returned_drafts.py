@@ -33,6 +33,7 @@ pytestmark = pytest.mark.extended
 
 FORMATS = ("markdown", "word", "tracked", "gfm")
 QUICK_SEEDS = 4
+CI_SEEDS = 4  # one for each format; support/selection.py reads this
 # Text that follows from the records, and so may change when they do.
 AUTOMATIC = re.compile(
     r"How to cite:|Licence:|To be written|Digitalisation( brings together|$)"
