@@ -7,6 +7,7 @@ import tempfile
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
 from datetime import datetime
+from functools import partial
 from pathlib import Path
 
 import pytest
@@ -26,6 +27,8 @@ from support.databases import postgres
 from support.databases.engines import Engines
 from support.exchange import exchange_files
 from support.factories import NOW
+from support.locks import locked
+from who_may.scene import Scene
 
 pytest_plugins = ["support.selection"]
 
@@ -135,6 +138,15 @@ def sample_sqlite(migrated_sqlite, tmp_path_factory) -> Path:
     exchange.import_file(database, exchange_files.clock, exchange_files.CORPUS)
     database.close()
     return path
+
+
+@pytest.fixture(scope="session")
+def load_scene(migrated_sqlite) -> Callable[[Database], Scene]:
+    """A function that fills an empty database with a group that uses every feature."""
+    # Imported late, because it imports every service and most tests don't need it.
+    from who_may import cached_scene  # noqa: PLC0415
+
+    return partial(cached_scene.load_scene, empty=migrated_sqlite)
 
 
 @pytest.fixture(scope="session")
@@ -261,6 +273,15 @@ def pytest_addoption(parser):
     parser.addoption(
         "--returned-drafts", type=int, default=33, help="randomly edited drafts"
     )
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_make_collect_report(collector):
+    """Let one worker compile a file and its imports; the others read its bytecode."""
+    if not isinstance(collector, pytest.Module):
+        return (yield)
+    with locked(collector.path):
+        return (yield)
 
 
 def pytest_collection_finish():

@@ -24,8 +24,7 @@ from support.slack import every_button, every_message
 from support.slack.any_modal import filled
 from support.slack.interactions import CHANNEL
 from who_may.checker import SceneSnapshot
-from who_may.scene import Scene, clock
-from who_may.seed import seed_scene
+from who_may.scene import clock
 
 pytestmark = pytest.mark.slow
 
@@ -104,11 +103,11 @@ def called():
 
 
 @pytest.fixture(scope="module")
-def running(migrated_sqlite, tmp_path_factory, called):
+def running(migrated_sqlite, tmp_path_factory, called, load_scene):
     path = tmp_path_factory.mktemp("commands") / "scene.db"
     shutil.copy(migrated_sqlite, path)
     url = f"sqlite:///{path}"
-    scene = seed_scene(Scene(open_database(url, clock=clock)), "Group")
+    scene = load_scene(open_database(url, clock=clock))
     every_message.mark_all_sent(scene)
     with every_button.started(scene, url, convenor_url="http://localhost") as harness:
         harness.settle()

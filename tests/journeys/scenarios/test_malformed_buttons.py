@@ -9,8 +9,7 @@ import pytest
 from storage.common.database import open_database
 
 from support.slack import every_button, every_message
-from who_may.scene import Scene, clock
-from who_may.seed import seed_scene
+from who_may.scene import clock
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(900)]
 
@@ -55,9 +54,9 @@ def database_url(request):
 
 
 @pytest.fixture
-def harness(database_url):
+def harness(database_url, load_scene):
     database = open_database(database_url, clock=clock)
-    scene = seed_scene(Scene(database), "Group")
+    scene = load_scene(database)
     posts = [post for _, post in every_message.posts(scene)]
     every_message.mark_all_sent(scene)
     with every_button.running(scene, database_url, posts) as harness:

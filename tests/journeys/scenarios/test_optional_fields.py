@@ -19,8 +19,7 @@ from templates.practices import imports as practice_imports
 from support.slack import every_button, every_message, form_openers, slack_examples
 from support.slack.any_modal import answers, filled, inputs
 from support.slack.interactions import CHANNEL
-from who_may.scene import Scene, clock
-from who_may.seed import seed_scene
+from who_may.scene import clock
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(900)]
 
@@ -49,9 +48,9 @@ RETIRED = {"sig_setup_2", "sig_setup_3", "sig_setup_4"}
 
 
 @pytest.fixture
-def scene(sqlite_url):
+def scene(sqlite_url, load_scene):
     with closing(open_database(sqlite_url, clock=clock)) as database:
-        yield seed_scene(Scene(database), "Group")
+        yield load_scene(database)
 
 
 @pytest.fixture

@@ -20,8 +20,7 @@ from support.slack import every_button, every_message
 from support.slack.every_button import STRANGER, VISITOR
 from support.slack.interactions import bare_view
 from who_may import checker
-from who_may.scene import Scene, clock
-from who_may.seed import seed_scene
+from who_may.scene import clock
 
 pytestmark = pytest.mark.slow
 
@@ -54,12 +53,12 @@ for_outsiders = pytest.mark.parametrize("user_id", [STRANGER, VISITOR])
 
 
 @pytest.fixture(scope="module")
-def group_file(migrated_sqlite, tmp_path_factory):
+def group_file(migrated_sqlite, tmp_path_factory, load_scene):
     """The database file and the group in it."""
     path = tmp_path_factory.mktemp("sweep") / "scene.db"
     shutil.copy(migrated_sqlite, path)
     database = open_database(f"sqlite:///{path}", clock=clock)
-    scene = seed_scene(Scene(database), "Group")
+    scene = load_scene(database)
     with database.begin() as session:
         sig = sigs.get(session, scene.sig.id)
         sigs.save(session, replace(sig, is_shared=True))

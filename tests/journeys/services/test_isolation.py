@@ -21,6 +21,7 @@ from bot.services import exchange
 from bot.services.group import members, setup
 from bot.services.group.members import Origin
 from bot.services.overview import reports
+from bot.services.overview.search import refresh_index
 from bot.services.whitepaper import editions as whitepaper
 from storage.common.database import open_database
 from storage.group import sigs as sig_rows
@@ -81,6 +82,7 @@ def stage(migrated_sqlite, tmp_path_factory):
     shutil.copy(migrated_sqlite, path)
     database = open_database(f"sqlite:///{path}", clock=clock)
     scenes = three_groups.build_three_groups(database)
+    refresh_index(database)  # or every search and erasure would do it again
     stage = checker.SceneSnapshot(scenes[0], path)
     stage.scenes = scenes
     with database.read() as session:

@@ -22,8 +22,7 @@ from templates.common.text import markdown_block
 from support.groups import add_caller, import_sample_group
 from support.paths import DATA
 from tools.search_quality import misses
-from who_may.scene import EXPIRED, Scene, clock
-from who_may.seed import seed_scene
+from who_may.scene import EXPIRED, clock
 
 pytestmark = pytest.mark.extended
 
@@ -46,8 +45,8 @@ OPENERS = {
 
 
 @pytest.fixture
-def scene(database):
-    return seed_scene(Scene(database), "Group")
+def scene(database, load_scene):
+    return load_scene(database)
 
 
 @pytest.fixture

@@ -45,8 +45,7 @@ from templates.whitepaper.documents import drafts as documents
 from support.clocks import Clock
 from support.databases import postgres
 from who_may.checker import dump
-from who_may.scene import TODAY, Scene, clock
-from who_may.seed import seed_scene
+from who_may.scene import TODAY, clock
 
 pytestmark = pytest.mark.slow
 
@@ -56,11 +55,11 @@ YEAR = RetentionPeriods(days=dict.fromkeys(RetentionCategory, 365))
 
 
 @pytest.fixture(scope="module")
-def built(migrated_sqlite, tmp_path_factory):
+def built(migrated_sqlite, tmp_path_factory, load_scene):
     """The group, with its SQLite file and a backup of it."""
     folder = tmp_path_factory.mktemp("everything")
     url = f"sqlite:///{shutil.copy(migrated_sqlite, folder / 'group.db')}"
-    scene = seed_scene(Scene(open_database(url, clock=clock)), "Group")
+    scene = load_scene(open_database(url, clock=clock))
     scene.do(subscriptions.subscribe, "author", address=ADDRESS)
     scene.do(images.save, "chair", number=0, alt="Logo", content=bytes(range(256)))
     refresh_index(scene.database)
