@@ -25,7 +25,8 @@ PAGES = ("README.md", "docs/install.md", "docs/running.md")
 ELSEWHERE = {"make test"}
 FOLDER = "/srv/convenor"
 USER = "convenor"
-PORT = "39127"
+# Below the ports that the system hands out, which the tests use at the same time.
+PORT = "29127"
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 SLACK = """
 import json, sys
