@@ -80,19 +80,18 @@ def pytest_collection_modifyitems(config, items):
             config.stash[_LEFT_OUT][kind] += 1
     config.hook.pytest_deselected(items=deselected)
     items[:] = selected
-    if config.getoption("--part") in {"quick", "ci"}:
-        _shorten_property_tests(config, selected)
+    if config.getoption("--part") == "ci":
+        _shorten_property_tests(selected)
     if hasattr(config, "workeroutput"):
         config.workeroutput["left_out"] = dict(config.stash[_LEFT_OUT])
 
 
-def _shorten_property_tests(config, items):
+def _shorten_property_tests(items):
     """Try a fraction of the examples, also where a test asks for its own number."""
-    minimum = _QUICK_EXAMPLES if _is_quick(config) else _MIN_EXAMPLES
     for test in filter(is_hypothesis_test, {item.function for item in items}):
         # A profile cannot override a test's own settings.
         own = test._hypothesis_internal_use_settings
-        count = max(minimum, own.max_examples // _EXAMPLES_DIVISOR)
+        count = max(_MIN_EXAMPLES, own.max_examples // _EXAMPLES_DIVISOR)
         if count < own.max_examples:
             test._hypothesis_internal_use_settings = settings(own, max_examples=count)
 
