@@ -141,12 +141,15 @@ def sample_sqlite(migrated_sqlite, tmp_path_factory) -> Path:
 
 
 @pytest.fixture(scope="session")
-def load_scene(migrated_sqlite) -> Callable[[Database], Scene]:
+def load_scene(migrated_sqlite, tmp_path_factory) -> Callable[[Database], Scene]:
     """A function that fills an empty database with a group that uses every feature."""
     # Imported late, because it imports every service and most tests don't need it.
     from who_may import cached_scene  # noqa: PLC0415
 
-    return partial(cached_scene.load_scene, empty=migrated_sqlite)
+    # Mutants share the empty database too, but each must seed with its own fault.
+    is_worker = "PYTEST_XDIST_WORKER" in os.environ
+    folder = migrated_sqlite.parent if is_worker else tmp_path_factory.mktemp("scene")
+    return partial(cached_scene.load_scene, empty=migrated_sqlite, folder=folder)
 
 
 @pytest.fixture(scope="session")

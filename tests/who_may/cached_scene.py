@@ -18,25 +18,26 @@ from who_may.scene import Scene, clock
 from who_may.seed import seed_scene
 
 
-def load_scene(database: Database, *, empty: Path) -> Scene:
+def load_scene(database: Database, *, empty: Path, folder: Path) -> Scene:
     """Fill an empty database with the scene.
 
     Args:
         database: The database to fill.
-        empty: This run's empty SQLite file; the scene is kept in the same folder.
+        empty: An empty, migrated SQLite file.
+        folder: Where the scene is kept for later calls.
     """
     if database.is_sqlite:
-        pickled = _copy_sqlite(database, empty)
+        pickled = _copy_sqlite(database, empty, folder)
     else:
         pickled = populate_cached(database, Scene, lambda: _seed(database))
     scene = pickle.loads(pickled)  # noqa: S301 - written by this run
     return replace(scene, database=database)
 
 
-def _copy_sqlite(database: Database, empty: Path) -> bytes:
-    rows = empty.with_name("scene.db")
-    pickled = empty.with_name("scene.pickle")
-    with locked(empty.parent):
+def _copy_sqlite(database: Database, empty: Path, folder: Path) -> bytes:
+    rows = folder / "scene.db"
+    pickled = folder / "scene.pickle"
+    with locked(folder):
         if not pickled.exists():
             shutil.copy(empty, rows)
             with closing(open_database(f"sqlite:///{rows}", clock=clock)) as original:
