@@ -33,6 +33,8 @@ from templates.meetings.guests import GuestButton
 from templates.meetings.rsvps import ReplyOption
 from templates.mergers.messages import MergerButton, MergerPageButton
 from templates.minutes.buttons import (
+    AnswerButton,
+    CorrectButton,
     DraftItemRef,
     LinkButton,
     MinutesButton,
@@ -95,6 +97,8 @@ WRITTEN = [
     ("2:5", MergerButton(sig_id=2, succession_id=5)),
     ("2:10", MergerPageButton(sig_id=2, offset=10)),
     ("2:ab:1:7", LinkButton(sig_id=2, token="ab", item=1, number=7)),
+    ("2:ab:1:due", AnswerButton(sig_id=2, token="ab", item=1, question="due")),
+    ("2:4:9", CorrectButton(sig_id=2, number=4, answer_id=9)),
     ("4:3", MinutesButton(number=4, revision=3)),
     ("4", OpenMinutesButton(number=4)),
     ("4:2", OpenMinutesButton(number=4, sig_id=2)),

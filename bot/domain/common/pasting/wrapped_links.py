@@ -29,12 +29,12 @@ _WRAPPER = re.compile(
     r"(?:&amp;|&(?![gl]t;)|\\[&_]|[\w%=+/.~:?#!$*@…-]"
     r"|\([^\s()]*+\)|[',](?=[^\s&:]{0,500}&)"
     # Some browsers show the bars in Safe Links' data unescaped.
-    r"|(?:\\?\|[\w%@.=+\\-]*+){1,30}+(?=&(?:amp;)?(?:sdata|reserved)=))*"
+    r"|(?>(?:\\?\|[\w%@.=+\\-]*+){1,30})(?=&(?:amp;)?(?:sdata|reserved)=))*"
     r"(?<![.:!?*_~])",
     re.IGNORECASE,
 )
 # What an email or a PDF puts into a long link, at any position.
-_GAP = r"(?:[\s\u200b](?:[\s\u200b>]|&gt;)*+)"
+_GAP = r"(?:[\s\u200b](?>(?:[\s\u200b>]|&gt;)*))"
 
 
 def _with_gaps(parts: Iterable[str], gap: str = _GAP) -> str:

@@ -13,7 +13,7 @@ from bot.domain.minutes.notes.vocabulary import pattern
 _MAX_LINE = 2000
 _MAX_NAME_WORDS = 4
 _CONTACT_WORDS = 4
-_ADDRESS = r"(?<![\w.+-])[\w.+-]++@[\w-]++(?:\.[\w-]+)++"
+_ADDRESS = r"(?<![\w.+-])[\w.+-]++@[\w-]++(?>(?:\.[\w-]+)+)"
 _BRACKETED_ADDRESS = re.compile(
     rf" ?[<(\[](?:mailto:)?{_ADDRESS}(?:<mailto:{_ADDRESS}>)?[>)\]]"
 )

@@ -38,7 +38,7 @@ _SENTENCE = re.compile(
     r"|.*\b(?:the|an|and|of|to|for|with|in|und|der|die|et|de|la|le)$"
 )
 _WORD = re.compile(r"[^\W\d_]{3}")
-_NAME = r"[A-ZÀ-Þ][\w@+-]*+(?: [A-ZÀ-Þ\d][\w@+-]*+){0,5}+"
+_NAME = r"[A-ZÀ-Þ][\w@+-]*+(?>(?: [A-ZÀ-Þ\d][\w@+-]*+){0,5})"
 _NAMED_PROJECT = re.compile(
     rf"(?:The|Our) (?P<before>{_NAME}) (?:project|programme|initiative)\b"
     r"|(?:Das|Im|Le|El|Il|Het|O) (?:[Pp]ro[jgy]e[ck]?t+o?|[Pp]rogramm?[ae]?) "

@@ -20,7 +20,7 @@ QUOTATION = re.compile(
 # A quotation with its source, and with a remark such as "(our translation)".
 _WHOLE_QUOTATION = re.compile(
     r"(?:\*[^*]+\*)?[^*.!?]*P-\d+\): "
-    r'(?:“(?:[^“”]|“[^“”]*”)*+”(?:[^“”]*”)*+|"[^"]*"|.*)(?: \([^()]*\))?[.,;]?'
+    r'(?:“(?>(?:[^“”]|“[^“”]*”)*)”(?>(?:[^“”]*”)*)|"[^"]*"|.*)(?: \([^()]*\))?[.,;]?'
 )
 HEADING = re.compile(r"(?m)^(?=#{1,6} )")
 
