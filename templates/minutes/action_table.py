@@ -73,14 +73,19 @@ def _typed_row(
 def final_table(rows: Sequence[ActionRow], typed: Sequence[TypedRow], day: date) -> str:
     """Return the records with the typed comments, then the rows without a record."""
     comments = {row: [str(markdown_inline(row.evidence))] for row in rows}
+    owners = {row: str(markdown_inline(row.owner)) for row in rows}
     untracked = []
     for each in typed:
         if row := _row_for(each, rows, day):
             comments[row] += _comments(each, row, day)
+            owners[row] = _owner(each.owner, row)
         else:
             comment = _joined([each.comment, _NOT_TRACKED])
             untracked.append(each._replace(number="", comment=comment))
-    body = [*((*_cells(row), _joined(comments[row])) for row in rows), *untracked]
+    body = [
+        *((*_cells(row, owners[row]), _joined(comments[row])) for row in rows),
+        *untracked,
+    ]
     if not body:
         return ""
     width = len(_COLUMNS) - (not any(cells[-1] for cells in body))
@@ -91,16 +96,21 @@ def final_table(rows: Sequence[ActionRow], typed: Sequence[TypedRow], day: date)
     return f"## {places.ACTIONS}\n\n" + "\n".join(lines)
 
 
-def _cells(row: ActionRow) -> Iterator[str]:
-    due = long_date(row.due) if row.due else ""
-    cells = (
-        format_numbers(row.numbers),
-        row.text,
-        row.owner or NO_OWNER,
-        due,
-        row.status,
-    )
-    return map(markdown_inline, cells)
+def _cells(row: ActionRow, owner: str) -> Iterator[str]:
+    yield format_numbers(row.numbers)
+    yield markdown_inline(row.text)
+    yield owner or (NO_OWNER if row.status == "Open" else "")
+    yield long_date(row.due) if row.due else ""
+    yield markdown_inline(row.status)
+
+
+def _owner(typed: str, row: ActionRow) -> str:
+    """Return the recorded organisation, after any name that was typed for it."""
+    recorded = markdown_inline(row.owner)
+    is_name = not row.numbers[1:] and _letters(typed) not in _letters(recorded)
+    if recorded and is_name and row.is_assigned and "owners" not in row.amended:
+        return typed if recorded in typed else f"{typed} ({recorded})"
+    return recorded or typed
 
 
 def _joined(comments: Iterable[str]) -> str:
@@ -134,14 +144,15 @@ def _comments(typed: TypedRow, row: ActionRow, day: date) -> Iterator[str]:
         yield typed.status
     yield typed.comment
     due = html.unescape(typed.due)
-    if letters_only(due) and not read_due(due, day):
+    if letters_only(due) and not (read_due(due, day) or "next meeting" in due.lower()):
         yield f"Due: {typed.due}"
 
 
 def _says_more(status: str, row: ActionRow) -> bool:
     if any(map(str.isdigit, status)):
         return True
-    if ":" in row.status:  # it names the clusters that have finished
-        return statuses.says_more(status)
+    if " " in row.status:  # it names clusters
+        is_repeated = set(status.lower().split()) <= set(row.status.lower().split())
+        return not is_repeated and statuses.says_more(status)
     is_progress = row.status == "Open" and not statuses.may_close(status)
     return is_progress or not statuses.is_plain(status)

@@ -71,9 +71,7 @@ def _markdown(template: MinutesTemplate, *, padding: str) -> str:
             continue
         table = [f"*{places.HINTS[heading]}*"] if heading in places.HINTS else []
         table.append("\n".join(_table(columns, rows)))
-        own = (
-            title for title, kind in items.items() if kind == _ITEM_KINDS.get(heading)
-        )
+        own = (title for title, kind in items.items() if _belongs(heading, title, kind))
         if title := next(own, None):
             under_item[title] += table
         else:
@@ -85,6 +83,12 @@ def _markdown(template: MinutesTemplate, *, padding: str) -> str:
         # The space after the label keeps what is typed there from being bold.
         parts += (f"**{name}:** {padding}" for name in ("Notes", "Decision", "Action"))
     return "\n\n".join(parts) + "\n"
+
+
+def _belongs(table: str, title: str, kind: str) -> bool:
+    """Whether an agenda item is about a table; "Minutes and actions" is about all."""
+    is_both = kind == AgendaKind.MINUTES_APPROVAL and "action" in title.lower()
+    return table in _ITEM_KINDS and (is_both or kind == _ITEM_KINDS[table])
 
 
 def _tables(

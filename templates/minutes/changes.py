@@ -1,15 +1,16 @@
 """Show how a correction changes the text of minutes."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from itertools import groupby
 
 from bot.domain.common import sentences
 from bot.domain.minutes import MinutesSource, edits
 from bot.domain.minutes.drafts import Correction
+from bot.domain.minutes.lists import read_entries
 from bot.domain.minutes.text_changes import TextChange
 from templates.common.messages import truncate_list
 from templates.common.text import truncate
-from templates.common.words import count
+from templates.common.words import count, first_of
 from templates.minutes.document import to_mrkdwn
 
 _MAX_CHANGES = 10
@@ -22,7 +23,7 @@ def differences(
     changes: Sequence[TextChange], title: str = "Changes to the text"
 ) -> str:
     """Quote each passage before and after."""
-    return _listed(f"*{title}*", changes, _MAX_CHANGES)
+    return _listed(f"*{title}*", changes, _MAX_CHANGES, _change)
 
 
 def not_carried_over(correction: Correction | None) -> str:
@@ -33,14 +34,16 @@ def not_carried_over(correction: Correction | None) -> str:
         ":warning: *Earlier edits that aren't carried over.* They stay in version "
         f"{correction.revision}; you can make them again with *Correct*."
     )
-    return _listed(lead, correction.lost, _MAX_LOST)
+    return _listed(lead, correction.lost, _MAX_LOST, _lost_edit)
 
 
 def what_changed(record: MinutesSource) -> str:
     """Quote the new passages only, as the old ones may have been confidential."""
     if record.corrects is None or record.newest is None:
         return ""
-    changes = edits.own_changes(record.corrects.body, record.newest.body)
+    old = record.corrects.body
+    new = record.newest.body
+    changes = edits.own_changes(edits.with_attendance_of(old, new), new)
     limit = _ROOM // (len(changes[:_MAX_CHANGES]) or 1)
     quotes = [
         f"> {_quote(each.after, each.before, limit)}" for each in changes if each.after
@@ -48,20 +51,40 @@ def what_changed(record: MinutesSource) -> str:
     lines = truncate_list(quotes, _MAX_CHANGES, "…and {} more.")
     if removed := len(changes) - len(quotes):
         lines.append(f"{count(removed, 'passage')} removed.")
-    return "\n".join(["*What has changed*", *(lines or ["The decisions or actions."])])
+    if edits.attendance_of(old) != edits.attendance_of(new):
+        lines.append("The attendance has been corrected.")
+    entries = read_entries(old).items() ^ read_entries(new).items()
+    if refs := sorted({ref for ref, _ in entries}):
+        lines.append(f"This affects {first_of(refs, _MAX_CHANGES)}.")
+    return "\n".join(["*What has changed*", *(lines or ["The action list."])])
 
 
-def _listed(lead: str, changes: Sequence[TextChange], most: int) -> str:
+def _listed(
+    lead: str,
+    changes: Sequence[TextChange],
+    most: int,
+    describe: Callable[[str, str], str],
+) -> str:
     if not changes:
         return ""
     limit = _ROOM // (2 * len(changes[:most]))
-    lines = [_describe(each, limit) for each in changes]
+    lines = [
+        describe(
+            _quote(each.before, each.after, limit),
+            _quote(each.after, each.before, limit),
+        )
+        for each in changes
+    ]
     return "\n".join([lead, *truncate_list(lines, most, "…and {} more.")])
 
 
-def _describe(change: TextChange, limit: int) -> str:
-    before = _quote(change.before, change.after, limit)
-    after = _quote(change.after, change.before, limit)
+def _lost_edit(before: str, after: str) -> str:
+    if before and after:
+        return f"• “{after}” in place of “{before}”"
+    return f"• “{after}”" if after else f"• The deletion of “{before}”"
+
+
+def _change(before: str, after: str) -> str:
     if before and after:
         return f"• Was: {before}\n    Now: {after}"
     return f"• Added: {after}" if after else f"• Deleted: {before}"

@@ -44,8 +44,8 @@ _CONFLICT = (
     "as an earlier version."
 )
 _HOW = (
-    "Correct the text below, or send me your corrected file instead. The decisions and "
-    "actions will follow, and you'll see a preview before anything is saved."
+    "Correct the text below, or correct your own file and send it again instead. The "
+    "decisions and actions will follow. You'll see a preview first."
 )
 _UNSAVED = "*This includes changes that you haven't saved yet.*"
 _OVERTAKEN = "Your unsaved changes to an earlier version, which aren't included below"

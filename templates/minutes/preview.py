@@ -212,7 +212,8 @@ def _attendance(view: NotesPreview) -> Iterator[str]:
         yield f"*Apologies:* {preview_items.names(view, attendance.apologies)}"
     if draft.strangers:
         unknown = truncate(mrkdwn(", ".join(draft.strangers)), _MAX_NAMES)
-        yield f"*Not recognised:* {unknown}"
+        label = "Not in the group" if draft.is_template else "Not recognised"
+        yield f"*{label}:* {unknown}"
     stored = view.meeting.attendance.present if view.meeting else ()
     if stored and attendance.present:
         if added := [key for key in attendance.present if key not in stored]:
@@ -309,6 +310,8 @@ def _remarks(view: NotesPreview, page: range) -> Iterator[str]:
     yield preview_list.unchanged(view)
     if unseen := draft.items[: page.start] + draft.items[page.stop :]:
         yield f"Showing items {page.start + 1} to {page.stop} of {len(draft.items)}."
+        if asked := sum(item.is_asked for item in unseen):
+            yield f"*Please also answer {count(asked, 'question')} on other pages.*"
         if closing := sum(i.selected and i.kind in _CLOSURES for i in unseen):
             yield f"*Saving will also close {count(closing, 'action')} on other pages.*"
     if draft.has_old_table:

@@ -85,9 +85,10 @@ def closure(item: NotesItem) -> str:
 def lines(view: NotesPreview, item: NotesItem) -> Iterator[str]:
     """Yield an item's wording, its owner and date, and the effects of saving it."""
     is_theirs = item.row and item.row not in {title(item), format_numbers(item.numbers)}
-    row = f" (your no. {item.row})" if is_theirs else ""
+    row = f" (your no. {item.row})" if is_theirs and not item.prefilled else ""
     parts = [truncate(mrkdwn(title(item) + row), _MAX_TEXT)]
-    if item.kind in {NotesItemKind.ACTION, NotesItemKind.REOPEN}:
+    is_changed = item.closed_for and item.changed_fields
+    if is_changed or item.kind in {NotesItemKind.ACTION, NotesItemKind.REOPEN}:
         parts += [_owner(view, item), _due(view, item)]
     yield " · ".join(parts)
     if item.remark and not item.entry:

@@ -163,7 +163,7 @@ def _approvals(view: NotesPreview) -> Iterator[Content]:
         obstacle = each.obstacle or ("" if view.may_approve else _MAY_NOT_APPROVE)
         if obstacle:
             yield f"{text}\n:warning: {obstacle}"
-        elif each.ref not in unclear:
+        elif each.ref not in unclear and not each.is_repeated:
             text = "\n".join([text, *preview_items.approval_notes(view, each)])
             box = tick(preview_items.approval_label(each), is_on=each.selected)
             yield section(text, box, block_id=block_id(view, index, "approval"))

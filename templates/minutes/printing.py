@@ -3,8 +3,9 @@
 import html
 import json
 import re
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from functools import reduce
 
 from bot.domain.actions.numbers import format_numbers
@@ -12,9 +13,9 @@ from bot.domain.common.errors import UnavailableError
 from bot.domain.meetings import Meeting
 from bot.domain.minutes import MinutesSource, lists
 from bot.domain.minutes.documents import GroupDesign
-from bot.domain.minutes.edits import marked_records, notes_section
+from bot.domain.minutes.edits import attendance_of, marked_records, notes_section
 from bot.domain.minutes.lists import Entry, read_entries
-from bot.domain.minutes.models import ActionRow
+from bot.domain.minutes.models import NO_OWNER, ActionRow
 from bot.domain.minutes.notes.template import places
 from bot.domain.minutes.text import join
 from bot.domain.recommendations.log_entries import AdoptionEntry
@@ -36,6 +37,8 @@ _ONLY_REFERENCE = re.compile(
     rf"(?m)^#+ (?!Item |\d).*\n\n\*{re.escape(places.SEE_ACTIONS)}\*\n*(?=#|\Z)"
 )
 _MARK = re.compile(r"\(recorded as (?=[AD]-\d)")
+_AFTER_OWNER = re.compile(r", due |, since |(?:^|; )marked as done")
+_MARK_WITH_REMARK = re.compile(r"(?i)^(?:x|yes|✓|apologies)\W*\((.+)\)$")
 _AGENDA = re.compile(r"(?m)^## Agenda\n\n((?:- .+\n)+)")
 _ATTENDANCE = re.compile(
     rf"(?s)\A### (?:{places.ATTENDANCE}|Present)\n\n(.*?)(?=\n### |\Z)"
@@ -115,13 +118,43 @@ def for_reading(record: MinutesSource) -> str:
         head, _, tail = text.rpartition(notes)
         text = head + reduce(_with_action_number, record.action_table, notes) + tail
     day = record.meeting.starts_local.date()
+    entries = read_entries(body)
+    rows = [_with_listed_owner(row, entries) for row in record.action_table]
     parts = [
         _ONLY_REFERENCE.sub("", printable(text)),
-        final_table(record.action_table, typed, day),
+        final_table(rows, typed, day),
     ]
     if record.next_meeting:
         parts.append(places.NEXT_MEETING.format(long_date(record.next_meeting)))
     return join(parts)
+
+
+def _with_listed_owner(row: ActionRow, entries: Mapping[str, Entry]) -> ActionRow:
+    """Keep the organisation of an owner who has since been erased."""
+    entry = entries.get(f"A-{row.numbers[0]}")
+    if row.owner or entry is None or NO_OWNER in entry.details:
+        return row
+    return replace(row, owner=_AFTER_OWNER.split(entry.details)[0])
+
+
+def _with_remarks(attendance: str, remarks: str) -> str:
+    """Put each remark after its cluster, and any other lines below the list."""
+    others = []
+    known = {"", *attendance.split("\n")}
+    for paragraph in remarks.split("\n\n"):
+        line = "\n".join(each for each in paragraph.split("\n") if each not in known)
+        name, _, remark = line.strip().partition(": ")
+        listed = re.search(rf"(?m)(?:^- |: |, ){re.escape(name)}(?=[,.]|$)", attendance)
+        if listed and remark in {"present", "apologies"}:
+            continue
+        if listed and remark and "\n" not in remark:
+            words = _MARK_WITH_REMARK.sub(r"\1", remark)
+            attendance = (
+                f"{attendance[: listed.end()]} ({words}){attendance[listed.end() :]}"
+            )
+        else:
+            others.append(f"Also present: {name}." if remark == "present" else line)
+    return f"\n{join([attendance, *others])}\n"
 
 
 def _without_action_lists(body: str) -> str:
@@ -145,10 +178,8 @@ def printable(body: str) -> str:
     if agenda and all(line[2:] in notes for line in agenda[1].splitlines()):
         head = head.replace(agenda[0], "")
     if (remarks := _ATTENDANCE.match(notes)) and "\n## Present\n" in head:
-        end = head.find("\n## ", head.index("\n## Present\n") + 1)
-        listed = set(head.split("\n")) - {""}
-        added = "\n".join(each for each in remarks[1].split("\n") if each not in listed)
-        head = f"{head[:end]}\n{added}\n{head[end:]}"
+        attendance = attendance_of(head)
+        head = head.replace(attendance, _with_remarks(attendance, remarks[1]), 1)
         notes = notes[remarks.end() :].strip()
     if not notes or notes.startswith("### "):  # they have headings of their own
         notes = re.sub(r"(?m)^#(?=##)", "", notes)

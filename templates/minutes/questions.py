@@ -63,7 +63,7 @@ def item_question(view: NotesPreview, item: NotesItem) -> str:
             )
         case Question.DUE:
             return _asking("When is this due?", f"{title}: {_quoted(item.due_text)}")
-    if not (item.is_decision or item.warning):
+    if item.entry not in {"", item.text} and not (item.is_decision or item.warning):
         details += f"\nYou wrote {_quoted(item.entry)}"
     return _asking(f"{preview_items.tick_label(item)}?", details)
 

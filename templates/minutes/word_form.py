@@ -15,7 +15,7 @@ _PROMPT = "\xa0" * 24
 _TEXT_WIDTH = 5_832_000  # EMU: 162 mm
 # Relative widths by header.
 _USUAL_SHARE = 28
-_SHARES = {"No.": 13, "Action": 40, "Who": 29, "Due": 24, _STATUS: 28}
+_SHARES = {"No.": 17, "Action": 40, "Who": 29, "Due": 24, _STATUS: 28}
 _SHARES |= dict.fromkeys(("Cluster", "For approval", "Finished"), 70)
 
 

@@ -13,6 +13,7 @@ from bot.domain.actions.statements import (
     unrecorded,
 )
 from bot.domain.common.text import series
+from bot.domain.minutes.edits import from_notes
 from bot.domain.minutes.history import History
 from bot.domain.minutes.models import ActionRow, MinutesSource
 
@@ -29,13 +30,15 @@ def action_rows_of(
     groups = defaultdict(list)
     for number in sorted(history.actions):
         action = _as_of_meeting(history.actions[number], record, history)
-        if action is not None and action.reason not in _VOID:
+        if action is None or action.reason in _VOID:
+            continue
+        if action.is_open or number in reported:
             is_copy = action.owner in history.clusters and not action.co_owners
             key = (action.title, action.meeting) if is_copy else number
             groups[key].append(action)
     for copies in groups.values():
-        if any(each.is_open or each.number in reported for each in copies):
-            yield from (_row(part, history, names) for part in _by_due_date(copies))
+        for part in _by_due_date(copies):
+            yield _row(part, record, history, names)
 
 
 def _as_of_meeting(
@@ -66,7 +69,10 @@ def _by_due_date(copies: Sequence[ActionItem]) -> Iterable[Sequence[ActionItem]]
 
 
 def _row(
-    copies: Sequence[ActionItem], history: History, names: Mapping[str, str]
+    copies: Sequence[ActionItem],
+    record: MinutesSource,
+    history: History,
+    names: Mapping[str, str],
 ) -> ActionRow:
     numbers = tuple(each.number for each in copies)
     said = [each for each in history.own if each.action in numbers]
@@ -75,9 +81,16 @@ def _row(
     owner = series([*dict.fromkeys(names.get(key, "") for key in keys)])
     if copies[1:] and set(keys) == set(history.clusters):
         owner = "All clusters"
+    # After a correction to the text, a statement still has the file's old cells.
+    sent = {
+        v.revision
+        for v in from_notes(record.versions)
+        if v.notes_import and not v.notes_import.composed
+    }
+    as_sent = [each for each in said if each.revision in sent]
     is_amended = {
-        "due": any(each.read_due not in {None, action.due_on} for each in said),
-        "owners": any({*each.read_owners} - {*keys, ALL_CLUSTERS} for each in said),
+        "due": any(each.read_due not in {None, action.due_on} for each in as_sent),
+        "owners": any({*each.read_owners} - {*keys, ALL_CLUSTERS} for each in as_sent),
     }
     return ActionRow(
         numbers=numbers,
@@ -87,6 +100,7 @@ def _row(
         status=_status(copies, names),
         written=frozenset(each.read_text for each in said if each.read_text),
         amended=frozenset(filter(is_amended.get, is_amended)),
+        is_assigned=any("owners" in each.fields for each in said),
         evidence=(action.evidence or "") if action.status is ActionStatus.DONE else "",
     )
 
@@ -98,6 +112,8 @@ def _status(copies: Sequence[ActionItem], names: Mapping[str, str]) -> str:
         owners[_CLOSED.get(each.status, "Open")].append(names.get(each.owner or "", ""))
     if len(owners) == 1:
         return next(iter(owners))
+    if "Dropped" not in owners and len(owners["Open"]) < len(owners["Done"]):
+        return f"Done except {series(owners['Open'])}"
     parts = [
         f"{label}: {', '.join(owners[label])}"
         for label in _CLOSED.values()

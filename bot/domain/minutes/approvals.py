@@ -26,7 +26,8 @@ class Approval:
     """Minutes (M-3) or a recommendation (R-2) in the ``version`` that was shown.
 
     ``obstacle`` says why saving the notes cannot approve it. ``is_reversal`` means
-    that these minutes have approved it already, and selecting it takes that back.
+    that these minutes have approved it already, and selecting it takes that back;
+    ``is_repeated`` means that the notes still approve it.
     """
 
     ref: str
@@ -35,6 +36,7 @@ class Approval:
     selected: bool = False
     obstacle: str = ""
     is_reversal: bool = False
+    is_repeated: bool = False
 
     @property
     def is_minutes(self) -> bool:

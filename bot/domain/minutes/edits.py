@@ -3,6 +3,7 @@
 import html
 import re
 from collections.abc import Sequence
+from itertools import pairwise
 
 from bot.domain.minutes import lists
 from bot.domain.minutes.ancestry import Restored, ancestry_of
@@ -72,21 +73,40 @@ def _ancestry(versions: Sequence[MinutesVersion]) -> list[MinutesVersion]:
 
 
 def with_earlier_edits(
-    composed: str, original: str, edited: str
+    composed: str, versions: Sequence[MinutesVersion]
 ) -> tuple[str, tuple[TextChange, ...]]:
     """Return composed minutes with the edits that fit them, and the other edits."""
-    before, after, text = (
-        _split_slack_notes(each)[0] for each in (original, edited, composed)
-    )
+    original, edited = edited_text(versions) or (composed, composed)
+    body, lost = _carry_over(original, edited, composed)
+    if lost:  # edits to adjacent lines are only separate in their own versions
+        valid = _ancestry(versions)
+        since = valid[valid.index(from_notes(valid)[-1]) :]
+        body = composed
+        lost = ()
+        for before, after in pairwise([original, *(each.body for each in since)]):
+            body, more = _carry_over(before, after, body)
+            lost += tuple(each for each in more if _is_part_of(each, edited))
+    return with_records_of(body, composed, edited=edited), lost
+
+
+def _carry_over(*minutes: str) -> tuple[str, tuple[TextChange, ...]]:
+    before, after, text = (_split_slack_notes(each)[0] for each in minutes)
     if attendance_of(after) != attendance_of(before):  # the record has followed
         before = with_attendance_of(before, text)
-    body, lost = carry_over(before, after, text)
-    return with_records_of(body, composed, edited=edited), lost
+    return carry_over(before, after, text)
+
+
+def _is_part_of(edit: TextChange, body: str) -> bool:
+    """Whether an edit is a deletion, or a text still has any of its lines."""
+    return any(line in body for line in edit.after.split("\n"))
 
 
 def own_changes(before: str, after: str) -> tuple[TextChange, ...]:
     """Return how two texts of minutes differ, apart from their lists."""
-    return changes_between(lists.own_text(before), lists.own_text(after))
+    changes = changes_between(lists.own_text(before), lists.own_text(after))
+    return tuple(
+        c for c in changes if html.unescape(c.before) != html.unescape(c.after)
+    )
 
 
 def with_remarks_of(composed: str, original: str, edited: str) -> str:

@@ -109,7 +109,8 @@ class NotesImport:
     as an edit to the text has them, and ``items`` as the notes that were sent.
     ``replaced`` are the records on which it replaced what earlier versions said.
     ``is_edit`` means that a person changed the text, and the records with it.
-    ``resolved`` are the ids of the suggestions that it answered.
+    ``resolved`` are the ids of the suggestions that it answered, and
+    ``next_meeting`` is the day that was planned then.
     """
 
     items: tuple[ImportedItem, ...] = ()
@@ -133,6 +134,7 @@ class NotesImport:
     edited_items: tuple[ImportedItem, ...] = ()
     replaced: tuple[Subject, ...] = ()
     answers: Answers = field(default_factory=dict, hash=False)
+    next_meeting: date | None = None
     is_edit: bool = False
     is_restored: bool = False
     resolved: tuple[int, ...] = ()

@@ -127,7 +127,8 @@ class ActionRow:
     """An action in the table that ends the minutes, as it stood after that meeting.
 
     ``written`` are its wordings in the notes, and ``amended`` the fields that were
-    saved with other values than the notes have.
+    saved with other values than the notes have. ``is_assigned`` means that they name
+    its owner.
     """
 
     numbers: tuple[int, ...]
@@ -137,6 +138,7 @@ class ActionRow:
     status: str
     written: frozenset[str] = frozenset()
     amended: frozenset[str] = frozenset()
+    is_assigned: bool = False
     evidence: str = ""
 
 

@@ -34,6 +34,12 @@ def with_questions(item: NotesItem, answers: Answers) -> NotesItem:
     return item
 
 
+def as_question(item: NotesItem) -> NotesItem:
+    """Ask about a new item, instead of only suggesting it."""
+    is_suggested = not (item.selected or item.numbers or item.is_asked or item.is_done)
+    return replace(item, questions=(Question.RECORD,)) if is_suggested else item
+
+
 def _questions(item: NotesItem) -> Iterator[Question]:
     if not item.is_editable:
         return

@@ -74,7 +74,12 @@ def propose(
             yield Approval(ref=ref, obstacle=_NOT_PENDING)
     for ref in earlier:
         if ref not in waiting:
-            yield Approval(ref=ref, is_reversal=True, selected=ref in refused)
+            yield Approval(
+                ref=ref,
+                is_reversal=True,
+                selected=ref in refused,
+                is_repeated=stated.get(ref, False),
+            )
 
 
 def _with_version(work: UnitOfWork, approval: Approval) -> Approval:

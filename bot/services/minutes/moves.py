@@ -78,6 +78,7 @@ def move(
         composed=unedited,
         has_unanswered_edits=False,
         is_restored=False,
+        next_meeting=statements.planned_after(work, target),
         resolved=(),
         edited_items=edits.edited_items(versions),
         added_meeting=is_added,

@@ -21,6 +21,7 @@ from bot.domain.meetings import Meeting
 from bot.domain.meetings.decisions import RecordedDecision
 from bot.domain.minutes import MinutesSource
 from bot.domain.minutes.action_table import action_rows_of
+from bot.domain.minutes.corrections import imports_in_force
 from bot.domain.minutes.history import (
     History,
     compute_decision,
@@ -289,13 +290,24 @@ def with_action_table(work: UnitOfWork, record: MinutesSource) -> MinutesSource:
     meeting = record.meeting
     day = meeting.starts_local.date()
     meetings = meeting_rows.all_meetings(work.session, work.sig.id)
-    later = {m.number: m for m in meetings if m.starts_at > meeting.starts_at}
+    later = {m.number for m in meetings if m.starts_at > meeting.starts_at}
     history = load_history(work, meeting, day)
     # Only its meeting shows when an imported action was set.
     actions = {n: a for n, a in history.actions.items() if a.meeting not in later}
     names = owners.printed_names(work, history.parties)
     rows = action_rows_of(record, replace(history, actions=actions), names)
-    days = (m.starts_local.date() for m in later.values() if not m.is_cancelled)
-    return replace(
-        record, action_table=tuple(rows), next_meeting=min(days, default=None)
+    planned = (each.next_meeting for each in imports_in_force(record.versions))
+    following = next(filter(None, planned), None) or planned_after(work, meeting)
+    return replace(record, action_table=tuple(rows), next_meeting=following)
+
+
+def planned_after(work: UnitOfWork, meeting: Meeting) -> date | None:
+    """Return the day of the following meeting, unless that is over."""
+    meetings = meeting_rows.all_meetings(work.session, work.sig.id)
+    later = (
+        m for m in meetings if m.starts_at > meeting.starts_at and not m.is_cancelled
+    )
+    first = min(later, key=lambda each: each.starts_at, default=None)
+    return (
+        first.starts_local.date() if first and first.at(work.now).is_upcoming else None
     )

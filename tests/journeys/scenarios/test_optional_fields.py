@@ -6,6 +6,7 @@ from contextlib import closing
 import pytest
 
 from bot.domain.group.settings import form_values
+from bot.domain.imports.agendas import read_agenda
 from bot.domain.practices.texts import plain_document
 from bot.playground.schema import choices
 from bot.services import mergers
@@ -13,9 +14,11 @@ from storage.common.database import open_database
 from templates.common import forms, prefill
 from templates.group import member_modals
 from templates.group import modals as group_modals
+from templates.imports import agendas as agenda_views
 from templates.mergers import modals as merger_modals
 from templates.practices import imports as practice_imports
 
+from support.meetings.factories_meetings import make_meeting
 from support.slack import every_button, every_message, form_openers, slack_examples
 from support.slack.any_modal import answers, filled, inputs
 from support.slack.interactions import CHANNEL
@@ -124,6 +127,10 @@ def _built_forms(scene):
     )
     yield merger_modals.step_2(merger, preview)
     yield member_modals.not_listed(member_modals.MemberModalState(sig_id=sig.id))
+    meeting = make_meeting(number=scene.ids.planned)
+    yield agenda_views.edit_modal(
+        read_agenda("1. Fees\n2. AOB"), [meeting], sig.id, "a"
+    )
     yield practice_imports.group_modal([sig], document=plain_document("Some text"))
 
 

@@ -40,6 +40,8 @@ def outcome(number, cells):
         ("Open, waiting for a quote by 3 May", "open"),
         ("Done except Norrland", "asked"),
         ("Submitted 25 May", "asked"),
+        ("not yet", "open"),
+        ("waiting for an answer", "open"),
         ("Done?", "asked"),
         ("Done by Friday", "asked"),
         ("Done first call", "asked"),

@@ -128,3 +128,18 @@ def test_empty_checkbox_is_no_mark():
     notes = parse_notes(f"{header}\n{rows}", held_on=START.date())
 
     assert ([each.name for each in notes.present], notes.unread) == (["Porto"], ())
+
+
+@pytest.mark.parametrize(
+    ("words", "task"),
+    [
+        ("Anna and Piet will shorten the form until 29.3.", "Shorten the form"),
+        ("Anna makes the post next week", "Anna makes the post"),
+        (
+            "Anna to call the lab before next meeting",
+            "Call the lab before next meeting",
+        ),
+    ],
+)
+def test_everyday_deadline_raises_no_question(words, task):
+    assert ticked("Action", words) == [task]

@@ -1,7 +1,8 @@
 """A correction is one text, one preview and one version."""
 
+import re
 from dataclasses import replace
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 
@@ -195,3 +196,47 @@ def test_notes_without_a_date_ask_for_their_meeting(group):
 
     assert draft.must_choose
     assert [each.meeting for each in draft.readings] == [None, 1]
+
+
+@pytest.mark.parametrize(
+    "change", [("1 June", "9 June"), ("Anna Tamm to", "Piet Sousa to")]
+)
+def test_corrected_line_is_printed_with_its_plain_number(group, change):
+    group.confirm(group.correct(1, *change))
+
+    assert "June 2027 (A-1)\n" in group.printed(1)
+
+
+def test_later_call_does_not_change_the_next_meeting(group):
+    group.group.moment += timedelta(days=9)
+    group.save(None, f"Meeting of 20 January 2027\n\n{FRENCH}")
+    group.confirm(group.correct(1, "green", "blue"))
+
+    assert group.printed(1).endswith("is on 12 February 2027.")
+
+
+def test_lost_edit_does_not_take_its_neighbour_with_it(group):
+    group.confirm(group.correct(1, "a van", "a bus"))
+    group.confirm(group.correct(1, "1 June", "9 June"))
+
+    view = group.preview(1, NOTES.replace("a van", "a car"))
+    group.confirm(view)
+
+    assert [each.after for each in view.draft.correction.lost] == [
+        "Decision: We buy a bus"
+    ]
+    assert changed_cells(group) == {"due"}
+
+
+def test_added_sentence_that_may_be_an_action_is_asked_about(group):
+    added = "Piet will also send the slides to everybody by 10 February."
+    view = group.correct(1, GREEN, f"{added}\n\n{GREEN}")
+
+    assert group.confirm(group.reply(view, "yes")).actions == 1
+
+
+def test_attendance_follows_beside_a_typed_line(group):
+    group.confirm(group.correct(1, "## Present\n\n", "## Present\n\n- A visitor\n"))
+    group.confirm(group.correct(1, "Present: Anna Tamm", "Present: Piet Sousa"))
+
+    assert re.findall(r"- (\w+)", edits.attendance_of(body(group))) == ["Lisbon", "A"]

@@ -1,11 +1,13 @@
 """Whatever is written in a template is applied, or asked about in one press."""
 
+from dataclasses import replace
+
 import pytest
 
 from bot.domain.common.errors import NotFoundError
 from bot.services.actions import commands as actions
 from bot.services.minutes.notes import answers, drafts
-from templates.minutes import document
+from templates.minutes import document, printing
 
 from support.databases import stored
 from support.meetings.monthly_minutes import (
@@ -90,7 +92,7 @@ def test_open_questions_can_be_answered_after_saving(group):
     view = resume(group)
     for choice in ("yes", "yes"):
         view = group.reply(view, choice)
-    view = group.do(drafts.choose_owner, token=view.draft.token, index=1, key=PIET)
+    view = group.do(drafts.choose_owner, token=view.draft.token, index=0, key=PIET)
     result = group.confirm(group.reply(view, "done"))
 
     assert (result.unanswered, result.done, result.actions) == (0, 1, 1)
@@ -194,3 +196,52 @@ def test_table_stands_under_its_agenda_item(group, kind, header):
     assert header in text.partition("## Item 1")[2].partition("**Notes")[0]
     draft = group.preview(2, text).draft
     assert draft.items + draft.unread == ()
+
+
+def test_resent_approval_is_not_offered_for_reversal(group):
+    text = write(group.template(2), "Minutes of M-1", 1, "Yes")
+    group.save(2, text)
+
+    assert "Take back" not in group.save(2, after(text, "Notes", "It rained."))
+
+
+def test_decision_under_notes_is_asked_about(group):
+    text = after(group.template(2), "Notes", "We agreed to extend the survey.")
+
+    assert group.confirm(group.reply(group.preview(2, text), "yes")).decisions == 1
+
+
+@pytest.mark.parametrize(
+    "entry",
+    [
+        "Action: All clusters except Lisbon to read the report",
+        table(" | Read the report | all but PT | | "),
+    ],
+)
+def test_all_but_one_cluster_get_their_own_action(group, entry):
+    text = f"{group.template(2)}\n\n{entry}"
+    for _ in range(2):
+        group.save(2, text)
+
+    assert [(a.title, a.owner) for a in group.actions()[3:]] == [
+        ("Read the report", "ee")
+    ]
+
+
+def test_names_in_the_tables_are_printed_with_their_clusters(group):
+    text = write(group.template(2), "Lisbon", 2, "X (from 10:30)")
+    text = write(write(text, "Tallinn", 3, "Anna travels"), "A-1", 2, "Piet")
+
+    assert ":grey_question:" not in group.save(2, text)
+
+    assert "- Lisbon Health Cluster (from 10:30)\n" in group.printed(2)
+    assert "Apologies: Tallinn Health Cluster (Anna travels)." in group.printed(2)
+    assert "| Piet (Lisbon Health Cluster) |" in group.printed(2)
+
+
+def test_erased_owner_keeps_their_cluster_in_the_table(group):
+    group.save(2, "Action: Piet to call the lab")
+    record = group.record(2)
+    rows = tuple(replace(row, owner="") for row in record.action_table)
+
+    assert "lab | Lisbon" in printing.for_reading(replace(record, action_table=rows))

@@ -262,7 +262,8 @@ def _unseen_buttons(sig_id):
         ),
         **dict.fromkeys((inbox.ACCEPT_ALL, inbox.ACCEPT_AND_DRAFT), f"{sig_id}:1:1"),
         **dict.fromkeys(
-            (*uploads.GROUPS, *uploads.KINDS, uploads.OTHER), f"{sig_id}:F1:::"
+            (*uploads.GROUPS, *uploads.KINDS, uploads.OTHER, agendas.EDIT),
+            f"{sig_id}:F1:::",
         ),
         **dict.fromkeys(agendas.SAVE, f"1:abc:{sig_id}:F1:::"),
         **dict.fromkeys(_MEETING_ACTIONS, f"{sig_id}:1"),

@@ -53,6 +53,8 @@ def _record_buttons(scene):
     yield "minutes_withdraw", ids.circulated_meeting
     yield "minutes_move", MeetingButton(sig_id=group, number=ids.circulated_meeting)
     yield "notes_new_item", f"{group}:draft{group}:0"
+    yield "notes_some_clusters", f"{group}:draft{group}:0"
+    yield "minutes_upload", ids.circulated_meeting
     yield "notes_meeting", f"{group}:draft{group}:0"
     yield "outline_add", 1
     yield "poll_deadline", f"{ids.poll_open}:{group}:0"

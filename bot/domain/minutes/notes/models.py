@@ -55,7 +55,8 @@ class ProposedAction:
     ``row`` is its number in a table, or empty if the table has no numbers. ``due_text``
     and ``remark`` are the due date and the status as written. ``is_open`` means that
     the notes say so. ``is_suggestion`` means that it must not be preselected.
-    ``entry`` is its line or row in a template.
+    ``entry`` is its line or row in a template, and ``excluded`` are the keys of the
+    clusters that "all" doesn't mean.
     """
 
     text: str
@@ -74,6 +75,7 @@ class ProposedAction:
     is_open: bool = field(default=False, compare=False)
     is_suggestion: bool = False
     entry: str = field(default="", compare=False)
+    excluded: tuple[str, ...] = ()
     comment: str = field(default="", compare=False)
 
 

@@ -22,7 +22,7 @@ from bot.services.group import owners
 from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import UserUnitOfWork, command
 from bot.services.meetings.lookup import get_by_number
-from bot.services.minutes import approvals, live
+from bot.services.minutes import approvals, live, statements
 from bot.services.minutes import commands as minutes_commands
 from bot.services.minutes.notes import drafts, parser, records, resends, revisions
 from bot.services.minutes.notes import items as note_items
@@ -78,6 +78,7 @@ def save(
         has_statements=saved.is_new,
         replaced=saved.replaced,
         answers=answers_of(draft),
+        next_meeting=statements.planned_after(work, meeting),
         stated_on=draft.stated_on,
         attendance_read=draft.read_attendance,
         attendance_before=meeting.attendance,

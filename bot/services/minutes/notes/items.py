@@ -102,10 +102,29 @@ def _actions(
     actions = [_action(each, index, directory, history) for each in dated]
     if not parsed.is_template:
         return actions, 0
-    rows = zip(parsed.actions, actions, strict=True)
+    rows = (
+        (action, each)
+        for action, item in zip(parsed.actions, actions, strict=True)
+        for each in _without_excluded(item, action.excluded, history)
+    )
     written = prefilled.mark(work, rows, history, prepared_at(draft.text))
     numbered = {item.row for item in actions if item.row}
     return written, len(numbered - {item.row for item in written})
+
+
+def _without_excluded(
+    item: NotesItem, excluded: Sequence[str], history: History
+) -> list[NotesItem]:
+    """Make "all except one" a separate action for each of the others."""
+    if not (excluded and ALL_CLUSTERS in item.owners):
+        return [item]
+    own = (
+        replace(item, owners=(key,)) for key in history.clusters if key not in excluded
+    )
+    return [
+        replace(each, read=ImportedItem(kind=each.kind, read=each.values))
+        for each in own
+    ]
 
 
 def _with_doubts(
@@ -179,17 +198,20 @@ def up_to_date(work: UnitOfWork, draft: NotesDraft) -> NotesDraft:
 
 
 def _position(item: NotesItem) -> tuple[bool, ...]:
-    """Sort questions first, and rows that change nothing after those that do."""
+    """Sort doubts first, and rows that change nothing after those that do."""
     return (
         item.is_omitted,
         not item.is_editable,
-        not item.is_asked,
+        not item.choices,
         not item.is_decision,
-        not (item.is_unread or item.warning or item.overruled_by or item.is_replaced),
+        item.is_asked
+        or not (
+            item.is_unread or item.warning or item.overruled_by or item.is_replaced
+        ),
         item.kind is NotesItemKind.CLOSED,
         item.is_unchanged and not item.is_decision,
         *(item.kind is not kind for kind in NotesItemKind),
-        not item.selected,
+        not (item.selected or item.is_asked),
     )
 
 

@@ -53,8 +53,8 @@ def with_correction(
         return draft
     record = record_to_print(work, draft.meeting, is_added=False)
     body = tidy_body(compose(record, printed_notes(draft)))
-    if texts := edits.edited_text(record.versions):
-        body, lost = edits.with_earlier_edits(body, *texts)
+    if edits.edited_text(record.versions):
+        body, lost = edits.with_earlier_edits(body, record.versions)
         correction = Correction(revision=record.revision, body=body, lost=lost)
         draft = with_items_of(work, record, draft, correction, names)
     changes = edits.own_changes(compose(record, ""), body)

@@ -7,6 +7,7 @@ from bot.domain.common.permissions import Permission
 from bot.domain.minutes import MinutesSource, MinutesVersion, edits
 from bot.domain.minutes import rules as minutes_rules
 from bot.domain.minutes.drafts import Correction, NotesDraft
+from bot.domain.minutes.questions import as_question
 from bot.domain.minutes.text import tidy_body
 from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query
@@ -60,8 +61,10 @@ def propose(
         return None
     body = typed.correction.body
     applied = edits.last_applied(record.versions)
+    draft = revisions.compare(work, record, applied, body, names)
     return replace(
-        revisions.compare(work, record, applied, body, names),
+        draft,
+        items=tuple(map(as_question, draft.items)),
         edit_of=typed.edit_of,
         correction=typed.correction,
         changes=edits.own_changes(text_of(record), body),

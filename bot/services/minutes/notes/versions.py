@@ -104,10 +104,10 @@ class NewVersion:
             return body
         if draft.text or record.newest is None:
             return self._with_unsaved_marks(body)
-        written = record.newest.body
-        is_generated = edits.attendance_of(written) == edits.attendance_of(self._before)
-        if draft.is_edit and not (draft.has_edited_attendance and is_generated):
-            body = edits.with_attendance_of(body, written)
+        if draft.is_edit:
+            typed = edits.with_attendance_of(body, record.newest.body)
+            after = body if draft.has_edited_attendance else self._before
+            body = edits.with_new_attendance(typed, before=self._before, after=after)
         return self._with_changed_records(record, body)
 
     def _with_edits(self, previewed: str, composed: str) -> str:

@@ -10,8 +10,8 @@ from bot.domain.group.owners import OwnerIndex
 from bot.domain.minutes.answers import UnclearRow
 from bot.domain.minutes.approvals import LAST_MINUTES, only_approves_minutes
 from bot.domain.minutes.notes import statuses, vocabulary
-from bot.domain.minutes.notes.actions import ActionReader, is_done
-from bot.domain.minutes.notes.duplicates import tell_apart
+from bot.domain.minutes.notes.actions import ActionReader, as_sentence, is_done
+from bot.domain.minutes.notes.duplicates import match_existing, tell_apart
 from bot.domain.minutes.notes.mail import resembles_header
 from bot.domain.minutes.notes.markup import strip_markup
 from bot.domain.minutes.notes.models import (
@@ -33,8 +33,19 @@ _EMPTY = r"\W*(?:none|n/?a|nil|nothing|no (?:decision|action)s?)?\W*"
 _NONE = (
     r"(?:none|(?:there were )?no (?:formal |new |further )?(?:decision|action)s?)"
     r"(?: was| were)?(?: taken| made| needed| required| today| yet)*(?: ?[,(-].*)?"
+    r"|see (?:the )?(?:a-\d+|table|action list|above|below)(?: above| below)?"
 )
 _REMARK = r"(?:(?: ?[,;:.!(-]| (?:with|without|as|by|unanim)\w*\b)[^?]*)?"
+_UNFINISHED = (
+    r"not yet|not done|(?:still )?(?:open|waiting|ongoing)|awaiting|in progress|started"
+    r"|postponed|delayed|to do|on hold"
+)
+_ALL_EXCEPT = re.compile(
+    r"(?i)^((?:all|every\w*)(?: clusters?)?) "
+    r"\(?(?:except|but)(?: for)? (.{2,80}?)\)?(?= to | will |:|$)"
+)
+_FIRST_PERSON = re.compile(r"^I(?: will|['\u2019]ll| to) ")
+_LOOSE_DEADLINE = r"(?:until|till?) .+|(?:this|next) week|tomorrow|today"
 _ALL = re.compile(r"(?i)^all (?=done|complete|finished)")
 _MISTYPED = r"(?:de[cs]+i[cs]\w+|act?io?n)\b.+"
 _REFERENCE = re.compile(r"\b[MR]-\d{1,6}\b")
@@ -151,10 +162,7 @@ class FilledInReader:
                             is_approval=True,
                         )
                     )
-        for decision in prose.decisions:
-            self._add_decision(decision.text, is_certain=False)
-        for action in prose.actions:
-            self._add_action(replace(action, is_suggestion=True))
+        self._add_suggestions(prose)
         return replace(
             prose,
             present=(*self._present, *prose.present),
@@ -169,6 +177,19 @@ class FilledInReader:
             is_template=True,
         )
 
+    def _add_suggestions(self, prose: ParsedNotes) -> None:
+        """Add what only the notes state; the clear statements become questions."""
+        for decision in prose.decisions:
+            if _is_new(decision.text, self._decisions):
+                entry = decision.text if decision.selected else ""
+                self._add_decision(decision.text, is_certain=False, entry=entry)
+        for action in prose.actions:
+            is_clear = action.owners and (action.selected or action.due)
+            entry = (
+                action.text if is_clear and _is_new(action.text, self._actions) else ""
+            )
+            self._add_action(replace(action, is_suggestion=True, entry=entry))
+
     def _attendance(self, line: PlacedLine) -> bool:
         if apologies_line := places.APOLOGIES.fullmatch(line.text):
             names = apologies_line[1].split(", ")
@@ -178,8 +199,10 @@ class FilledInReader:
             self._present.append(Attendee(line.text))
             return True
         name, reply, present, apologies = _attendance_cells(line)
-        is_excused = _is(rf"(?:{_YES}|apolog\w*|excused)(?:\W.*)?", apologies)
-        is_present = _is(rf"(?:{_YES}|present)(?:[ ,(][^?]*)?", present)
+        is_excused = not _is(rf"{_NO}|.*(?:\?|late|left|early|joined).*", apologies)
+        is_present = _is(
+            rf"(?:{_YES}|present|online|in person)(?:[ ,(][^?]*)?", present
+        )
         is_present = is_present or self._reader.people.is_person(present)
         if name and is_present and _is(_NO, apologies):
             self._present.append(Attendee(name))
@@ -227,7 +250,9 @@ class FilledInReader:
         is_shifted = not numbers and not _is(r"(?:new|\S*\d\S*|\W*)", number)
         is_several = bool(_DAY.findall(due)[1:]) or (";" in who and ";" in text)
         status = _ALL.sub("", status.strip("-\u2013 "))
+        who, excluded = (who, ()) if numbers else self._without_exception(who)
         action = ProposedAction(
+            excluded=excluded,
             text=text,
             owners=(who,) if who else (),
             due=self._reader.due(due),
@@ -265,17 +290,34 @@ class FilledInReader:
             return self._row(replace(line, cells=number | entry.groupdict("")))
         if line.is_struck or _is(f"{_EMPTY}|{_NONE}", line.text):
             return True
-        actions = self._reader.read_all(_BRACKETED.sub(r"\1", line.text))
+        text, excluded = self._without_exception(_BRACKETED.sub(r"\1", line.text))
+        actions = [*map(_with_bare_task, self._reader.read_all(text))]
         is_bare = self._reader.people.is_person(line.text)
         if is_bare or not all(action.text for action in actions):
             return False
-        is_clear = certainty.are_clear(actions, line.text, self._reader)
+        is_clear = certainty.are_clear(actions, text, self._reader)
         is_certain = is_clear and certainty.is_outcome(line.text) and not numbers
         for action in actions:
             self._add_action(
-                replace(action, is_suggestion=not is_certain, entry=line.text)
+                replace(
+                    action,
+                    is_suggestion=not is_certain,
+                    entry=line.text,
+                    excluded=excluded,
+                )
             )
         return True
+
+    def _without_exception(self, text: str) -> tuple[str, tuple[str, ...]]:
+        """Split "All except Porto to…" into "All to…" and that cluster's key."""
+        found = _ALL_EXCEPT.match(text)
+        if not (found and self._group):
+            return text, ()
+        owners = [match.owner for match in self._group.resolve_each(found[2])]
+        keys = tuple(each.cluster.key for each in owners if each and each.cluster)
+        if len(keys) < len(owners):
+            return text, ()
+        return found[1] + text[found.end() :], keys
 
     def _add_decision(self, text: str, *, is_certain: bool, entry: str = "") -> None:
         for at, other in enumerate(self._decisions[:MAX_ITEMS]):
@@ -304,6 +346,19 @@ def _is(source: str, text: str) -> bool:
     return bool(vocabulary.pattern(source).fullmatch(fold_aligned(text).rstrip(".!")))
 
 
+def _with_bare_task(action: ProposedAction) -> ProposedAction:
+    """Remove "I will" and a closing "until 3 May" or "next week" from a task."""
+    text = _FIRST_PERSON.sub("", action.text)
+    if action.due and _is(_LOOSE_DEADLINE, action.due_text):
+        text = text.removesuffix(action.due_text.rstrip("."))
+    return replace(action, text=as_sentence(text))
+
+
+def _is_new(text: str, entries: Sequence[ProposedDecision | ProposedAction]) -> bool:
+    known = dict(enumerate(each.text for each in entries[:MAX_ITEMS]))
+    return match_existing([text], known) == [None]
+
+
 def _has_cross(line: PlacedLine) -> bool:
     answers = (places.ATTENDANCE_COLUMNS[2], places.APPROVAL_COLUMNS[1])
     return any(_is("x", line.cells.get(column, "")) for column in answers)
@@ -311,6 +366,8 @@ def _has_cross(line: PlacedLine) -> bool:
 
 def _status_in(cell: str) -> str:
     """Return a cell's status. Unlike "Done", "Dropped" holds whatever its reason."""
+    if _is(rf"(?:{_UNFINISHED})\b.*", cell):
+        return "open"
     dropped = rf"({vocabulary.CANCELLED}) ?[,;:.(-]"
     match = vocabulary.pattern(dropped).match(fold_aligned(cell))
     status = match[1] if match else statuses.status_of(cell)

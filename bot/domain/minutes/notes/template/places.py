@@ -36,6 +36,7 @@ NEXT_MEETING = "The next meeting is on {}."
 HINTS = {
     "": "[Fill in what applies, then send this file to Convenor in Slack.]",
     ATTENDANCE: "[Put an X under Present or Apologies. Add a row for anyone else.]",
+    FINISHED: "[These have been finished, so there is nothing to fill in.]",
     APPROVALS: "[Write Yes or No.]",
     ACTIONS: (
         "[Under Status, write Done or Dropped, or Done and the names of the clusters "
