@@ -164,7 +164,7 @@ def test_resent_notes_keep_later_corrections_and_show_their_changes(group):
     name, text = next(
         (block["block_id"], block["element"]["initial_value"])
         for block in chair.view["blocks"]
-        if "We compared" in block["element"].get("initial_value", "")
+        if "We compared" in block.get("element", {}).get("initial_value", "")
     )
     chair.fill({name: text.replace("open ones", "free ones")})
     assert chair.submit().errors == {}

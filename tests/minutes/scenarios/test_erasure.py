@@ -58,7 +58,7 @@ def test_every_form_is_erased_and_the_chair_checks_the_rest(group, slack):
     assert group.meeting().decisions[1].text == "[…] keeps the keys, not Anna Kairys"
 
     attendance = group.meeting().attendance
-    group.save(group.paste(NOTES + "\nThe old file is sent again."))
+    group.save(group.resend(NOTES + "\nThe old file is sent again."))
 
     assert "tamm" not in stored_text(group).lower()
     assert group.meeting().attendance == attendance

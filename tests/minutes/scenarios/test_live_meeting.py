@@ -163,6 +163,7 @@ def approve_minutes(slack, chair):
         slack, chair, card, "Estonia shows", "## Notes\n\nLatvia shows the figures."
     )
     save_changes(slack, chair, "have been posted")
+    posted(slack, chair, "What has changed")
     chair.press(card, "Mark as resolved")
     slack.wait_until(lambda: messages_with(chair, CHANNEL, "Marked as resolved."))
     chair.press(show_minutes(slack, chair), "Approve")

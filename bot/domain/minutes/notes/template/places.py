@@ -211,7 +211,9 @@ def _placed_lines(text: str) -> Iterator[PlacedLine]:
             yield PlacedLine(table, raw, line.text, cells, line.is_struck)
         elif index < _TITLE_LINES and _TITLE.match(line.text):
             yield PlacedLine(Place.TITLE, raw, line.text)
-        elif not line.text or (_OTHER_LABEL.match(line.text) and not line.level):
+        elif not line.text or (
+            listed in ENTRIES and _OTHER_LABEL.match(line.text) and not line.level
+        ):
             listed = Place.PROSE
             yield PlacedLine(Place.PROSE, raw, line.text)
         else:
