@@ -28,8 +28,11 @@ def action_rows_of(
     reported = {n for each in (*record.actions, *record.read_out) for n in each.numbers}
     reported.update(each.action for each in history.own if each.action)
     groups = defaultdict(list)
-    for number in sorted(history.actions):
-        action = _as_of_meeting(history.actions[number], record, history)
+    day = record.meeting.starts_local.date()
+    for number, current in sorted(history.actions.items()):
+        if (current.done_on or day) < day and number not in reported:
+            continue
+        action = _as_of_meeting(current, record, history)
         if action is None or action.reason in _VOID:
             continue
         if action.is_open or number in reported:

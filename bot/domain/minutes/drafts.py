@@ -68,7 +68,7 @@ class NotesItem:
     later meeting whose minutes say something else. ``left_open`` are the copies that
     stay open although the item closes them. ``entry`` is what was written in a place
     of a template, and ``named`` the clusters that an unclear status mentions.
-    ``identified`` maps an unknown name to the owner that the user says it means.
+    ``identified`` pairs an unknown name with the owner that the user says it means.
     """
 
     kind: NotesItemKind
@@ -123,7 +123,7 @@ class NotesItem:
     entry: str = ""
     questions: tuple[Question, ...] = ()
     named: tuple[str, ...] = ()
-    identified: Mapping[str, str] = field(default_factory=dict)
+    identified: tuple[tuple[str, str], ...] = ()
 
     @property
     def is_asked(self) -> bool:

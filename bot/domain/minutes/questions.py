@@ -146,7 +146,7 @@ def with_owner(draft: NotesDraft, index: int, key: str, history: History) -> Not
                 owners=(key,) if key == ALL_CLUSTERS else tuple(owners),
                 written="" if key in item.owners else item.written,
                 candidates={},
-                identified={name: key} if name else {},
+                identified=((name, key),) if name else (),
                 edited=(*item.edited, "owners"),
             )
             draft = draft.with_item(at, with_edited_owners(owned, history))

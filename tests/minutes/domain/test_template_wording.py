@@ -143,3 +143,22 @@ def test_empty_checkbox_is_no_mark():
 )
 def test_everyday_deadline_raises_no_question(words, task):
     assert ticked("Action", words) == [task]
+
+
+def test_postponement_in_the_status_moves_the_date():
+    rows = (
+        "| Action | Who | Due | Status |\n| Pay | Anna | 1 May | Postponed to 3 July |"
+    )
+    (action,) = parse_notes(f"{TEMPLATE}\n{rows}", held_on=START.date()).actions
+
+    assert str(action.due) == "2027-07-03"
+
+
+def test_own_notes_may_use_the_words_of_printed_minutes():
+    text = (
+        "See the action list below.\n\nAction list\n"
+        "| No. | Action | Who | Due | Status |"
+        "\n\nThe next meeting is on 3 May 2027."
+    )
+
+    assert not parse_notes(text, held_on=START.date()).is_template

@@ -5,13 +5,17 @@ from dataclasses import replace
 from datetime import date, timedelta
 
 import pytest
+from pydantic import TypeAdapter
 
+from bot.compat.adapters import minutes_edits
 from bot.domain.common.errors import ConvenorError
 from bot.domain.minutes import edits
-from bot.domain.minutes.drafts import FIRST_SUGGESTION
+from bot.domain.minutes.drafts import FIRST_SUGGESTION, NotesDraft
 from bot.services.minutes import commands as minutes
 from bot.services.minutes.notes import drafts, typed_text
+from templates.minutes import document
 
+from support.databases import stored
 from support.meetings.listed_minutes import (
     FRENCH,
     GREEN,
@@ -22,6 +26,7 @@ from support.meetings.listed_minutes import (
     refs,
 )
 from support.meetings.monthly_minutes import after_first_minutes, owner_of, shown, table
+from support.meetings.saved_notes import NAMES
 
 pytestmark = pytest.mark.extended
 
@@ -240,3 +245,26 @@ def test_attendance_follows_beside_a_typed_line(group):
     group.confirm(group.correct(1, "Present: Anna Tamm", "Present: Piet Sousa"))
 
     assert re.findall(r"- (\w+)", edits.attendance_of(body(group))) == ["Lisbon", "A"]
+
+
+def test_review_from_the_previous_release_can_be_finished(group):
+    group.confirm(group.edit(1, "green", "blue"))
+    view = group.preview(1, NOTES.replace("1 June", "9 June"))
+    old = TypeAdapter(NotesDraft).dump_python(view.draft, mode="json")
+    old["merged"] = old.pop("correction") | {"body": "A merge", "reviewed": 7}
+    stored.update(group.database, "unsent_form", {"typed": old})
+
+    group.confirm(group.refresh(view))
+
+    assert (body(group).count("blue"), changed_cells(group)) == (2, {"due"})
+
+
+def test_program_can_still_prefer_the_edits(group):
+    group.confirm(group.edit(1, "green", "blue"))
+    token = group.preview(1, NOTES.replace("green", "red")).draft.token
+    options = {"token": token, "names": NAMES, "compose": document.compose}
+
+    group.do(minutes_edits.choose_side, **options, ticks={}, prefers_edits=True)
+    group.confirm(group.do(minutes_edits.review_changes, token=token, start=0))
+
+    assert body(group).count("blue") == 2

@@ -2,13 +2,23 @@
 
 from dataclasses import replace
 from datetime import date
+from itertools import cycle
 
 import pytest
 
 from bot.domain.meetings import Attendance
 from bot.domain.minutes import MinutesSource, MinutesVersion
-from bot.domain.minutes.drafts import NotesDraft, NotesItem, NotesItemKind, NotesPreview
+from bot.domain.minutes.answers import Question
+from bot.domain.minutes.drafts import (
+    Correction,
+    NotesDraft,
+    NotesItem,
+    NotesItemKind,
+    NotesPreview,
+)
 from bot.domain.minutes.imports import ItemValues
+from bot.domain.minutes.text_changes import TextChange
+from templates.common.text import markdown_inline
 from templates.minutes import document, preview, preview_list
 from templates.minutes import messages as minutes
 
@@ -102,3 +112,35 @@ def test_preview_mentions_closures_on_other_pages():
 
     assert "also close 1 action" in str(preview.preview(view).blocks)
     assert "also close" not in str(preview.preview(view, at=len(items)).blocks)
+
+
+def test_table_is_shown_as_a_list():
+    table = (
+        "| No. | Action | Who | Due |\n| --- | --- | --- | --- |\n| 1 | Pay |  | May |"
+    )
+
+    assert document.to_mrkdwn(table) == "• 1 · Pay · Due: May"
+
+
+@pytest.mark.slow
+def test_largest_questions_and_differences_fit_and_are_escaped():
+    posts = []
+    for text, question in zip(INPUTS, cycle(Question)):
+        view = largest_preview(text)
+        item = replace(
+            view.draft.items[0],
+            entry=text,
+            remark=text,
+            due_text=text,
+            questions=(question,),
+        )
+        changes = (
+            TextChange(before=markdown_inline(text), after=markdown_inline(f"{text}!")),
+        ) * 30
+        correction = Correction(revision=1, body="", lost=changes)
+        draft = replace(
+            view.draft, items=(item,) * 40, changes=changes, correction=correction
+        )
+        posts.append(preview.preview(replace(view, draft=draft)))
+
+    assert_slack_shows_text(posts=posts)

@@ -127,7 +127,7 @@ def _result(
 
 def _remember_names(work: UserUnitOfWork, draft: NotesDraft, names: SlackNames) -> None:
     for item in draft.items:
-        for name, key in item.identified.items():
+        for name, key in item.identified:
             if item.selected and key in item.owners:
                 owners.remember_name(work, name, key, names)
 

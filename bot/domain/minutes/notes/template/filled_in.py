@@ -46,6 +46,7 @@ _ALL_EXCEPT = re.compile(
 )
 _FIRST_PERSON = re.compile(r"^I(?: will|['\u2019]ll| to) ")
 _LOOSE_DEADLINE = r"(?:until|till?) .+|(?:this|next) week|tomorrow|today"
+_POSTPONED = re.compile(r"(?i)(?:postponed|delayed) (?:to|until) (\d[^,;(]+)")
 _ALL = re.compile(r"(?i)^all (?=done|complete|finished)")
 _MISTYPED = r"(?:de[cs]+i[cs]\w+|act?io?n)\b.+"
 _REFERENCE = re.compile(r"\b[MR]-\d{1,6}\b")
@@ -137,31 +138,9 @@ class FilledInReader:
         self._read_places(lines)
         self._agenda_item = ""
         for decision in self._decisions:
-            if decision.selected and (adoption := _ADOPTION.fullmatch(decision.text)):
-                self._approvals.setdefault(adoption[1], True)
-            has_minutes = any(ref.startswith(LAST_MINUTES) for ref in self._approvals)
-            if (
-                only_approves_minutes(decision.text)
-                and decision.entry
-                and not has_minutes
-            ):
-                refs = _REFERENCE.findall(decision.text) or [LAST_MINUTES]
-                self._approvals |= dict.fromkeys(refs, decision.selected)
-        for decision in self._decisions:  # "R-3 is not adopted after all"
-            if vocabulary.mentions(
-                f"rejected|withdrawn|not|{certainty.PUT_OFF}", decision.text
-            ):
-                doubted = self._approvals.keys() & _REFERENCE.findall(decision.text)
-                for ref in sorted(filter(self._approvals.get, doubted)):
-                    self._approvals[ref] = False
-                    self._unclear.append(
-                        UnclearRow(
-                            subject=ref,
-                            entry=decision.entry,
-                            written=decision.text,
-                            is_approval=True,
-                        )
-                    )
+            self._approve_by(decision)
+        for decision in self._decisions:
+            self._doubt_by(decision)
         self._add_suggestions(prose)
         return replace(
             prose,
@@ -176,6 +155,25 @@ class FilledInReader:
             unclear=tuple(self._unclear[:MAX_ITEMS]),
             is_template=True,
         )
+
+    def _approve_by(self, decision: ProposedDecision) -> None:
+        """Take a decision as an approval, unless the table has an answer."""
+        if decision.selected and (adoption := _ADOPTION.fullmatch(decision.text)):
+            self._approvals.setdefault(adoption[1], True)
+        has_minutes = any(ref.startswith(LAST_MINUTES) for ref in self._approvals)
+        if only_approves_minutes(decision.text) and not has_minutes:
+            refs = _REFERENCE.findall(decision.text) or [LAST_MINUTES]
+            self._approvals |= dict.fromkeys(refs, decision.selected)
+
+    def _doubt_by(self, decision: ProposedDecision) -> None:
+        """Ask about an approval after "R-3 is not adopted after all"."""
+        text = decision.text
+        if not vocabulary.mentions(f"rejected|withdrawn|not|{certainty.PUT_OFF}", text):
+            return
+        for ref in filter(self._approvals.get, _REFERENCE.findall(text)):
+            self._approvals[ref] = False
+            row = UnclearRow(subject=ref, entry=text, written=text, is_approval=True)
+            self._unclear.append(row)
 
     def _add_suggestions(self, prose: ParsedNotes) -> None:
         """Add what only the notes state; the clear statements become questions."""
@@ -250,6 +248,7 @@ class FilledInReader:
         is_shifted = not numbers and not _is(r"(?:new|\S*\d\S*|\W*)", number)
         is_several = bool(_DAY.findall(due)[1:]) or (";" in who and ";" in text)
         status = _ALL.sub("", status.strip("-\u2013 "))
+        due = self._latest_due(due, status)
         who, excluded = (who, ()) if numbers else self._without_exception(who)
         action = ProposedAction(
             excluded=excluded,
@@ -266,6 +265,13 @@ class FilledInReader:
         )
         self._add_action(statuses.with_status(action, _status_in(status)))
         return not any(cells.values())
+
+    def _latest_due(self, cell: str, status: str) -> str:
+        """Return the date in "Postponed to 3 July", unless the Due cell is later."""
+        moved = _POSTPONED.match(status)
+        if moved and (day := self._reader.due(moved[1])):
+            return cell if (self._reader.due(cell) or day) > day else moved[1]
+        return cell
 
     def _decision(self, line: PlacedLine) -> bool:
         if line.text[MAX_ITEM_LENGTH:]:

@@ -51,10 +51,7 @@ _STAMP_FORMAT = "[Prepared %Y-%m-%d %H:%M:%S UTC]"
 
 _STAMP = re.compile(r"\[Prepared [\d: -]{19} UTC\]")
 _OWN_WORDS = "|".join(
-    map(
-        re.escape,
-        (*HINTS.values(), OUTCOME_HINT, FURTHER_ACTIONS, NOTHING_RECORDED, SEE_ACTIONS),
-    )
+    map(re.escape, (*HINTS.values(), OUTCOME_HINT, FURTHER_ACTIONS, NOTHING_RECORDED))
 )
 _HINT = re.compile(rf"[*_]?(?:{_OWN_WORDS}|{_STAMP.pattern})[*_]?")
 _BRACKET = re.compile(r"\\(?=[\[\]])")
@@ -67,11 +64,12 @@ _TITLE = re.compile(
     r"Minutes of M-\d+: |Date: \d\d? \w+ \d{4}$|.+, \d\d? \w+ \d{4}(?:\.$|, \d)"
     f"|{UNAPPROVED}$|Approved on .{{1,20}}$"
 )
-# What printing adds: "(A-7)" after a decision or action, and the last line.
+# What printing adds: "(A-7)" after a decision or action, and two sentences.
 _PRINTED = re.compile(
     r" \(\**[DA]-\d+(?:\**(?:,| to)(?:[^()]|\([^()]*\)){0,300})?\**\)|"
-    + NEXT_MEETING.format(r"\d\d? \w+ \d{4}")
+    rf"\*?{SEE_ACTIONS}\*?|" + NEXT_MEETING.format(r"\d\d? \w+ \d{4}")
 )
+_NUMBERED = re.compile(r"(?m)^\W{0,9}Decision:.* \(D-\d+\)$")
 _FINAL_TABLE = re.compile(r"\W{1,9}".join((ACTIONS, *ACTION_COLUMNS)))
 # As earlier releases printed that number: "(recorded as A-7, due 3 May)".
 _NUMBER_TAG = re.compile(r" \(recorded as \**[DA]-\d(?:[^()]|\([^()]*\)){0,300}\)")
@@ -152,7 +150,9 @@ def is_template(text: str) -> bool:
 
 def _is_copy(text: str) -> bool:
     """Whether a text has the start or the end of Convenor's own minutes."""
-    return is_printed(text) or bool(_FINAL_TABLE.search(text) and _PRINTED.search(text))
+    return is_printed(text) or bool(
+        _FINAL_TABLE.search(text) and _NUMBERED.search(text)
+    )
 
 
 def is_printed(text: str) -> bool:
