@@ -114,7 +114,7 @@ def _owner(typed: str, row: ActionRow) -> str:
 
 
 def _joined(comments: Iterable[str]) -> str:
-    return "; ".join(dict.fromkeys(filter(None, comments)))
+    return " \u2013 ".join(dict.fromkeys(filter(None, comments)))
 
 
 def _row_for(typed: TypedRow, rows: Sequence[ActionRow], day: date) -> ActionRow | None:

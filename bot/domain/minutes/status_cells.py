@@ -1,6 +1,7 @@
 """Read which clusters a status is about, and whether it is clear enough to apply."""
 
 import re
+from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.domain.actions import ALL_CLUSTERS
@@ -10,12 +11,14 @@ from bot.domain.minutes.answers import Question
 from bot.domain.minutes.drafts import NotesItem
 from bot.domain.minutes.notes import statuses, vocabulary
 from bot.domain.minutes.notes.models import MAX_ITEM_LENGTH, ProposedAction
+from bot.domain.minutes.notes.template.action_lines import clusters_named
 from bot.domain.minutes.notes.vocabulary import mentions
 
 _SOME = (
     r"others?|rest|missing|some|most|half|not|waiting|\d+ ?(?:of|out of|/) ?\d(?![\d/])"
 )
 _NAMES_AFTER_STATUS = re.compile(r"\w+(?: by| for)?\W+(?!All\b)[A-ZÀ-Þ]")
+_DONE_EXCEPT = re.compile(r"(?i)done,? (?:(?:by |for )?all )?except (?:for )?([^?]+)")
 _NAME = re.compile(r"[^\W\d][\w-]+")
 
 
@@ -50,12 +53,18 @@ def with_remark(item: NotesItem, remark: str, index: OwnerIndex) -> NotesItem:
 
 
 def with_status_question(
-    item: NotesItem, action: ProposedAction, index: OwnerIndex
+    item: NotesItem, action: ProposedAction, index: OwnerIndex, clusters: Sequence[str]
 ) -> NotesItem:
     """Return a row with its clear status applied, or else with a question."""
     written = "; ".join(filter(None, (action.remark, action.comment)))
     copies = listed_numbers(item.row or "")[0]
     is_shared = len(copies) > 1 or ALL_CLUSTERS in item.owners
+    exception = _DONE_EXCEPT.fullmatch(action.remark) if is_shared else None
+    if exception and (late := clusters_named(exception[1], index)):
+        finished = tuple(key for key in clusters if key not in late)
+        return replace(
+            item, is_done=bool(finished), closed_for=finished, is_unread=False
+        )
     named = _clusters_in(written, index) if is_shared else ()
     is_clear = _is_clear(item, action)
     if is_shared and item.closed_for:

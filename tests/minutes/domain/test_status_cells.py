@@ -24,7 +24,7 @@ def outcome(number, cells):
     )
     if not statuses.is_plain(action.remark):
         item = with_remark(item, action.remark, INDEX)
-    item = with_status_question(item, action, INDEX)
+    item = with_status_question(item, action, INDEX, ["se", "pl"])
     return "asked" if item.questions else item.closed_for or item.status
 
 
@@ -38,7 +38,8 @@ def outcome(number, cells):
         ("Done | It went well", "done"),
         ("Dropped - only two registered", "cancelled"),
         ("Open, waiting for a quote by 3 May", "open"),
-        ("Done except Norrland", "asked"),
+        ("Done except the photos", "asked"),
+        ("In hand", "open"),
         ("Submitted 25 May", "asked"),
         ("not yet", "open"),
         ("waiting for an answer", "open"),
@@ -58,6 +59,7 @@ def test_status(number, cells, expected):
         ("Done: Norrland", ("se",)),
         ("Done: Norrland. Others by 3 May", ("se",)),
         ("Done: Norrland, Atlantis", "asked"),
+        ("Done except Norrland", ("pl",)),
         ("Done: Atlantis", "asked"),
         ("Done | Norrland is late", "asked"),
         ("Done | 3 of 5", "asked"),

@@ -50,9 +50,7 @@ def test_clear_text_is_ticked():
         ("Decision", "No decision was taken."),
         ("Decision", "~~We change lab.~~"),
         ("Action", "Anna or Piet to chair the workshop"),
-        ("Action", "Piet book the bus 25.3."),
         ("Action", "piet make new excel until 25.3., anna check it until 30.3."),
-        ("Action", "Piet to prepare slides for the field day on 20 June"),
         ("Decision", "we not decide yet"),
         ("Decision", "to be discussed in March"),
         ("Decision", "The group couldn't agree on a venue"),
@@ -78,7 +76,6 @@ def test_clear_text_is_ticked():
         ("Action", "same as last month"),
         ("Action", "Anna"),
         ("Action", "Anna can't, so Piet calls the school"),
-        ("Action", "Anna makes the map; Piet takes photos by Friday"),
         ("Notes", "A-1 is done.\n\n- Anna will pay by 3 May\n\nRESOLVED that we pay."),
     ],
 )
@@ -162,3 +159,29 @@ def test_own_notes_may_use_the_words_of_printed_minutes():
     )
 
     assert not parse_notes(text, held_on=START.date()).is_template
+
+
+@pytest.mark.parametrize(
+    ("words", "expected"),
+    [
+        ("Piet proofreads it by 20/4", ["Piet 2027-04-20"]),
+        ("Piet to remind them within two weeks.", ["Piet 2027-02-26"]),
+        ("Piet to make slides for the field day on 20 June", ["Piet 2027-06-20"]),
+        ("Members to send their lists", ["All"]),
+        ("Each cluster has to send its costs", ["Each cluster"]),
+        ("Draft an index. Resp.: Piet. Date: 30/04", ["Piet 2027-04-30"]),
+        ("Piet book the bus 25.3.", ["Piet 25.3"]),
+        ("Anna makes the map; Piet takes photos", ["Anna", "Piet"]),
+        ("Anna adds it by 24.2. Piet sets it up.", ["Anna 2027-02-24", "Piet"]),
+        (
+            "Anna will write it for 5 May and Piet will post it",
+            ["Anna for 5 May", "Piet"],
+        ),
+    ],
+)
+def test_line_with_an_owner_is_an_action(words, expected):
+    text = f"{TEMPLATE}\n{words}"
+    notes = parse_notes(text, held_on=START.date(), group=OwnerIndex(MEMBERS, ()))
+    clear = [each for each in notes.actions if not each.is_suggestion]
+
+    assert [f"{a.owners[0]} {a.due or a.due_text}".strip() for a in clear] == expected

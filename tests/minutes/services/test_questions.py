@@ -54,7 +54,7 @@ def resume(group):
     ],
 )
 def test_answer_about_a_status_applies_and_lasts(group, choice, statuses):
-    text = write(group.template(2), "A-2", 4, "Done except Lisbon")
+    text = write(group.template(2), "A-2", 4, "Done, only Lisbon is missing")
     group.confirm(group.reply(group.preview(2, text), choice))
     assert group.statuses()[1:] == statuses
 
@@ -214,7 +214,7 @@ def test_decision_under_notes_is_asked_about(group):
 @pytest.mark.parametrize(
     "entry",
     [
-        "Action: All clusters except Lisbon to read the report",
+        "Action: All clusters except Lisbon read the report",
         table(" | Read the report | all but PT | | "),
     ],
 )
@@ -245,3 +245,17 @@ def test_erased_owner_keeps_their_cluster_in_the_table(group):
     rows = tuple(replace(row, owner="") for row in record.action_table)
 
     assert "lab | Lisbon" in printing.for_reading(replace(record, action_table=rows))
+
+
+def test_done_except_one_closes_the_others(group):
+    group.save(2, write(group.template(2), "A-2", 4, "Done except Lisbon"))
+
+    assert group.statuses() == ["open", "open", "done"]
+
+
+def test_unreadable_deadline_is_asked_about(group):
+    entry = "Piet to list the hotels, second half of March."
+
+    assert "When is this due?" in group.save(
+        2, after(group.template(2), "Action", entry)
+    )

@@ -302,7 +302,7 @@ def _action(
         done_on = read_due(dated[0], day)
         item = replace(item, done_on=done_on if done_on and done_on <= day else None)
     if action.entry and action.row is not None:
-        item = with_status_question(item, action, index)
+        item = with_status_question(item, action, index, history.clusters)
     if any(map(str.isdigit, item.due_text)) and not (item.due or item.is_done):
         item = replace(item, is_unread=True)
     return replace(item, read=ImportedItem(kind=item.kind, read=item.values))

@@ -9,7 +9,6 @@ from bot.domain.group.owners import means_everyone
 from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.actions import ActionReader
 from bot.domain.minutes.notes.models import ProposedAction
-from bot.domain.minutes.notes.people import starts_with_verb
 from bot.domain.minutes.notes.phrases import set_of
 from bot.domain.minutes.notes.vocabulary import mentions, pattern
 
@@ -31,7 +30,7 @@ _UNDECIDED = (
     r"(?:un)?deci[ds]\w*|proposes|suggests|^proposal(?=:)|no agreement"
     r"|(?:^|to |until )(?:the )?next meeting$"
 )
-_DEBATE = r"discuss\w*|talk|agreed?|consensus|quorum|vot(?:e|ed|ing)"
+_DEBATE = r"(?<!panel )discuss\w*|talk|agreed?|consensus|quorum|vot(?:e|ed|ing)"
 _NOT = r"not|\w+n't|(?:do|did|ca|could)nt|cannot"
 _NOT_YET = rf"no|{_NOT}|yet|to be|will|next|later|again|still|needs?|more"
 _NO_OUTCOME = (
@@ -39,13 +38,13 @@ _NO_OUTCOME = (
     rf"|(?:see|same as|no time|not(?! to )|we did not|{PUT_OFF})\b.*"
 )
 _NO_TASK = (
-    rf"(?:{_NOT}|nothing|already|has(?! to )|had|was|did|sent|made|\w\w+[^e\W]ed) "
+    rf"(?:{_NOT}|nothing|already|has(?! to )|had|was|did|sent|made|\w\w+[^e\W]ed"
+    r"|(?:is|are)(?! to | going | in charge | responsible )) "
 )
 _OTHER_SUBJECT = re.compile(
     r"(?:(?:[;,.]| but| so| and then)(?: [a-z]+)?| asks| tells) ([A-ZÀ-Þ]\w+) [a-z]"
 )
 _DEADLINE = r"\b(?:by|before|until|till?|due|bis) \d"
-_FINAL_DAY = re.compile(r" \d\d?[./]\d\d?$")
 
 
 def is_outcome(text: str) -> bool:
@@ -80,7 +79,7 @@ def are_clear(
 
 
 def _is_plain(action: ProposedAction, line: str) -> bool:
-    """Whether the task starts the line, or clearly follows its owners."""
+    """Whether it is clear who is meant, and that they are to do something."""
     who = line.partition(" to ")[0]
     is_limited = mentions(vocabulary.RESERVATION, who)
     if is_limited and any(map(means_everyone, action.owners)):  # "all except Piet"
@@ -88,28 +87,15 @@ def _is_plain(action: ProposedAction, line: str) -> bool:
     if " or " in who and action.owners:
         return False
     task = action.text.removeprefix(" and ".join(action.owners)).lstrip()
-    if pattern(_NO_TASK).match(fold_aligned(task)):
-        return False
-    if task != action.text:  # a sentence about the owner may say anything
-        verb, _, rest = task.partition(" ")
-        stems = (verb, verb.removesuffix("s"), verb.removesuffix("es"))
-        return any(starts_with_verb(f"{stem} {rest}") for stem in stems)
-    before = line.lower().partition(task.lower().partition(" ")[0])[0]
-    is_introduced = pattern(rf"|.*(?:[-:>]| {vocabulary.WILL}) ?").fullmatch(
-        fold_aligned(before)
-    )
-    return bool(is_introduced and (action.owners or action.due)) or starts_with_verb(
-        task
-    )
+    return not pattern(_NO_TASK).match(fold_aligned(task))
 
 
 def _has_clear_due(action: ProposedAction, now: dates.DateContext) -> bool:
-    """Whether a task has no date at all, or just one that is marked as due."""
-    found = dates.find(action.text, now)
+    """Whether a task with a due date names no other."""
     if action.due is None:
-        return not (found.reading or _FINAL_DAY.search(action.text))
+        return True
+    found = dates.find(action.text, now)
     if action.due_text not in action.text:  # it was set apart
         return not found.is_sure
     reading = found.reading
-    is_several = isinstance(reading, dates.AmbiguousDate) and reading.days[1:]
-    return found.is_sure and not is_several
+    return not (isinstance(reading, dates.AmbiguousDate) and reading.days[1:])

@@ -10,7 +10,7 @@ from bot.domain.group.owners import OwnerIndex
 from bot.domain.minutes.answers import UnclearRow
 from bot.domain.minutes.approvals import LAST_MINUTES, only_approves_minutes
 from bot.domain.minutes.notes import statuses, vocabulary
-from bot.domain.minutes.notes.actions import ActionReader, as_sentence, is_done
+from bot.domain.minutes.notes.actions import ActionReader, is_done
 from bot.domain.minutes.notes.duplicates import match_existing, tell_apart
 from bot.domain.minutes.notes.mail import resembles_header
 from bot.domain.minutes.notes.markup import strip_markup
@@ -24,6 +24,7 @@ from bot.domain.minutes.notes.models import (
     ProposedDecision,
 )
 from bot.domain.minutes.notes.template import certainty, places
+from bot.domain.minutes.notes.template.action_lines import read_tasks, without_exception
 from bot.domain.minutes.notes.template.places import Place, PlacedLine
 
 _YES = r"x+|y|yes|ja|oui|si|ok|1|\[x\]|[✓+]"
@@ -38,14 +39,8 @@ _NONE = (
 _REMARK = r"(?:(?: ?[,;:.!(-]| (?:with|without|as|by|unanim)\w*\b)[^?]*)?"
 _UNFINISHED = (
     r"not yet|not done|(?:still )?(?:open|waiting|ongoing)|awaiting|in progress|started"
-    r"|postponed|delayed|to do|on hold"
+    r"|postponed|delayed|to do|on hold|in hand|in process|outstanding|under ?way"
 )
-_ALL_EXCEPT = re.compile(
-    r"(?i)^((?:all|every\w*)(?: clusters?)?) "
-    r"\(?(?:except|but)(?: for)? (.{2,80}?)\)?(?= to | will |:|$)"
-)
-_FIRST_PERSON = re.compile(r"^I(?: will|['\u2019]ll| to) ")
-_LOOSE_DEADLINE = r"(?:until|till?) .+|(?:this|next) week|tomorrow|today"
 _POSTPONED = re.compile(r"(?i)(?:postponed|delayed) (?:to|until) (\d[^,;(]+)")
 _ALL = re.compile(r"(?i)^all (?=done|complete|finished)")
 _MISTYPED = r"(?:de[cs]+i[cs]\w+|act?io?n)\b.+"
@@ -178,10 +173,13 @@ class FilledInReader:
     def _add_suggestions(self, prose: ParsedNotes) -> None:
         """Add what only the notes state; the clear statements become questions."""
         for decision in prose.decisions:
-            if _is_new(decision.text, self._decisions):
+            is_approval = only_approves_minutes(decision.text)
+            if _is_new(decision.text, self._decisions) and not is_approval:
                 entry = decision.text if decision.selected else ""
                 self._add_decision(decision.text, is_certain=False, entry=entry)
         for action in prose.actions:
+            if not (action.owners or action.is_done):
+                continue
             is_clear = action.owners and (action.selected or action.due)
             entry = (
                 action.text if is_clear and _is_new(action.text, self._actions) else ""
@@ -249,7 +247,7 @@ class FilledInReader:
         is_several = bool(_DAY.findall(due)[1:]) or (";" in who and ";" in text)
         status = _ALL.sub("", status.strip("-\u2013 "))
         due = self._latest_due(due, status)
-        who, excluded = (who, ()) if numbers else self._without_exception(who)
+        who, excluded = (who, ()) if numbers else without_exception(who, self._group)
         action = ProposedAction(
             excluded=excluded,
             text=text,
@@ -296,8 +294,10 @@ class FilledInReader:
             return self._row(replace(line, cells=number | entry.groupdict("")))
         if line.is_struck or _is(f"{_EMPTY}|{_NONE}", line.text):
             return True
-        text, excluded = self._without_exception(_BRACKETED.sub(r"\1", line.text))
-        actions = [*map(_with_bare_task, self._reader.read_all(text))]
+        text, excluded = without_exception(
+            _BRACKETED.sub(r"\1", line.text), self._group
+        )
+        actions = read_tasks(text, self._reader)
         is_bare = self._reader.people.is_person(line.text)
         if is_bare or not all(action.text for action in actions):
             return False
@@ -313,17 +313,6 @@ class FilledInReader:
                 )
             )
         return True
-
-    def _without_exception(self, text: str) -> tuple[str, tuple[str, ...]]:
-        """Split "All except Porto to…" into "All to…" and that cluster's key."""
-        found = _ALL_EXCEPT.match(text)
-        if not (found and self._group):
-            return text, ()
-        owners = [match.owner for match in self._group.resolve_each(found[2])]
-        keys = tuple(each.cluster.key for each in owners if each and each.cluster)
-        if len(keys) < len(owners):
-            return text, ()
-        return found[1] + text[found.end() :], keys
 
     def _add_decision(self, text: str, *, is_certain: bool, entry: str = "") -> None:
         for at, other in enumerate(self._decisions[:MAX_ITEMS]):
@@ -350,14 +339,6 @@ class FilledInReader:
 
 def _is(source: str, text: str) -> bool:
     return bool(vocabulary.pattern(source).fullmatch(fold_aligned(text).rstrip(".!")))
-
-
-def _with_bare_task(action: ProposedAction) -> ProposedAction:
-    """Remove "I will" and a closing "until 3 May" or "next week" from a task."""
-    text = _FIRST_PERSON.sub("", action.text)
-    if action.due and _is(_LOOSE_DEADLINE, action.due_text):
-        text = text.removesuffix(action.due_text.rstrip("."))
-    return replace(action, text=as_sentence(text))
 
 
 def _is_new(text: str, entries: Sequence[ProposedDecision | ProposedAction]) -> bool:

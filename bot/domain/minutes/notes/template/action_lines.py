@@ -1,0 +1,89 @@
+"""Read a line under "Action:", which is known to state one or more tasks."""
+
+import re
+from calendar import month_name
+from collections.abc import Iterator
+from dataclasses import replace
+from itertools import islice
+
+from bot.domain.common import dates
+from bot.domain.group.owners import OwnerIndex
+from bot.domain.minutes.notes.actions import ActionReader, as_sentence
+from bot.domain.minutes.notes.models import ProposedAction
+
+# Other ways to write what the shared reader knows.
+_SYNONYMS = {
+    r"^I(?: will|['\u2019]ll| to) ": "",
+    r"^(?:Members|Clusters|Partners)(?= to | will |:)": "All",
+    r"^((?:\w+ ){1,3})ha(?:s|ve) to ": r"\1to ",
+    r"\bResp\.?:": "Responsible:",
+    r"(?<=[.,;] )Date:": "Deadline:",
+}
+_NEXT_TASK = re.compile(r"(?:(?<=\.)|;|,? and(?= \w+ will )) (?=[A-ZÀ-Þ])")
+_ALL_EXCEPT = re.compile(
+    r"(?i)((?:all|every\w*)(?: clusters?)?) \(?(?:except|but)(?: for)? "
+)
+_LOOSE_DEADLINE = re.compile(
+    r"(?i)(?:until|till?|within) .+|(?:this|next) week|tomorrow"
+)
+_MONTH = "|".join(month_name[1:])
+_POSSIBLE_DEADLINE = re.compile(
+    rf"(?:\b\d\d?[./]\d\d?|(?:\bfor \d\d?|(?<=, )[\w ]+) (?:{_MONTH}))$"
+)
+_MAX_NAME_WORDS = 10
+_MAX_TASKS = 12
+
+
+def read_tasks(line: str, reader: ActionReader) -> list[ProposedAction]:
+    """Return a line's actions. An unreadable deadline is kept as ``due_text``."""
+    for source, usual in _SYNONYMS.items():
+        line = re.sub(source, usual, line)
+    actions = (each for part in _tasks(line, reader) for each in reader.read_all(part))
+    return [_with_deadline(action, reader) for action in actions]
+
+
+def _tasks(line: str, reader: ActionReader) -> Iterator[str]:
+    """Split a line where a sentence starts with another known owner."""
+    start = 0
+    for gap in islice(_NEXT_TASK.finditer(line), _MAX_TASKS):
+        first = reader.read(line[start : gap.start()])
+        owners, _ = reader.people.leading(line[gap.end() :])
+        is_known = owners and all(map(reader.people.is_known, owners))
+        if is_known and first.owners and " " in first.text:
+            yield line[start : gap.start()]
+            start = gap.end()
+    yield line[start:]
+
+
+def _with_deadline(action: ProposedAction, reader: ActionReader) -> ProposedAction:
+    if action.due is None:
+        found = dates.find(action.text, dates.DateContext(day=reader.held_on)).reading
+        words = _POSSIBLE_DEADLINE.findall(action.text) or [
+            found.words if found else ""
+        ]
+        return replace(action, due_text=words[0].strip(", "))
+    if _LOOSE_DEADLINE.fullmatch(action.due_text):
+        text = action.text.removesuffix(action.due_text.rstrip("."))
+        return replace(action, text=as_sentence(text))
+    return action
+
+
+def without_exception(
+    text: str, group: OwnerIndex | None
+) -> tuple[str, tuple[str, ...]]:
+    """Split "All except Porto to…" into "All to…" and that cluster's key."""
+    found = _ALL_EXCEPT.match(text)
+    if not (found and group):
+        return text, ()
+    rest = text[found.end() :]
+    for word in reversed([*re.finditer(r"[^\s:)]+", rest)][:_MAX_NAME_WORDS]):
+        if keys := clusters_named(rest[: word.end()], group):
+            return found[1] + rest[word.end() :].removeprefix(")"), keys
+    return text, ()
+
+
+def clusters_named(names: str, group: OwnerIndex) -> tuple[str, ...]:
+    """Return the clusters' keys if a text consists only of their or members' names."""
+    owners = [match.owner for match in group.resolve_each(names)]
+    keys = tuple(each.cluster.key for each in owners if each and each.cluster)
+    return keys if len(keys) == len(owners) else ()
