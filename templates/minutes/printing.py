@@ -219,7 +219,7 @@ def _with_action_number(notes: str, row: ActionRow) -> str:
     if "due" in row.amended and row.due:
         facts.append(f"now due {long_date(row.due)}")
     wording = min(row.written, default=row.text)
-    found = _lines_with(notes, wording)
+    found = _lines_with(notes, wording) or _lines_with(notes, wording.split(" (")[0])
     if found[1:] and row.due:
         found = [line for line in found if f" {row.due:%-d %B}" in line]
     if len(found) != 1 or not row.written or f"A-{row.numbers[0]}" in found[0]:

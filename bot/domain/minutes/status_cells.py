@@ -67,6 +67,7 @@ def with_status_question(
         )
     named = _clusters_in(written, index) if is_shared else ()
     is_clear = _is_clear(item, action)
+    is_clear |= not is_shared and mentions("^part(?:ly|ially) done", action.remark)
     if is_shared and item.closed_for:
         is_clear = not item.is_unread or _is_whole_list(action.remark, index)
     elif is_shared and item.is_done and not item.is_cancelled:

@@ -291,9 +291,6 @@
         set text(size: calc.min(size, 8.5) * 1pt, hyphenate: true)
         set par(leading: 0.5em)
         set text(hyphenate: columns.len() > 3) if not is-first-design
-        // Names in the action list break only where they must.
-        set text(costs: (hyphenation: 10000%)) if is-flowing
-        set par(linebreaks: "optimized") if is-flowing
         show long-month: set text(hyphenate: false) if not is-first-design
         show image: it => layout(room => {
           if it.width == auto or it.width.length <= room.width { it }

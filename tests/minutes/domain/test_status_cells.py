@@ -39,6 +39,7 @@ def outcome(number, cells):
         ("Dropped - only two registered", "cancelled"),
         ("Open, waiting for a quote by 3 May", "open"),
         ("Done except the photos", "asked"),
+        ("On going", "open"),
         ("In hand", "open"),
         ("Submitted 25 May", "asked"),
         ("not yet", "open"),
@@ -68,3 +69,8 @@ def test_status(number, cells, expected):
 )
 def test_status_of_an_action_for_all_clusters(cells, expected):
     assert outcome("A-1 to A-5", cells) == expected
+
+
+def test_partly_done_is_open_for_one_owner():
+    assert outcome("A-1", "partly done") == "open"
+    assert outcome("A-1 to A-5", "partly done") == "asked"

@@ -88,6 +88,10 @@ def test_doubtful_text_is_not_ticked(label, words):
     [
         ("We go\n\nWe pay", ["We go", "We pay"]),
         ("\n\n1. We go\n2. We pay", ["We go", "We pay"]),
+        (
+            "It has two parts:\n- care\n- skills\n\nWe pay",
+            ["It has two parts: care; skills", "We pay"],
+        ),
         ("we go\nwe pay", ["we go", "we pay"]),
         ("We go\n\n- We ~~wait~~ pay", ["We go", "We pay"]),
         ("It is hosted by\nPorto", ["It is hosted by Porto"]),
@@ -131,10 +135,11 @@ def test_empty_checkbox_is_no_mark():
     ("words", "task"),
     [
         ("Anna and Piet will shorten the form until 29.3.", "Shorten the form"),
+        ("Anna to fill it in by 3 May", "Fill it in (Licence)"),
         ("Anna makes the post next week", "Anna makes the post"),
         (
             "Anna to call the lab before next meeting",
-            "Call the lab before next meeting",
+            "Call the lab",
         ),
     ],
 )
@@ -167,6 +172,11 @@ def test_own_notes_may_use_the_words_of_printed_minutes():
         ("Piet proofreads it by 20/4", ["Piet 2027-04-20"]),
         ("Piet to remind them within two weeks.", ["Piet 2027-02-26"]),
         ("Piet to make slides for the field day on 20 June", ["Piet 2027-06-20"]),
+        ("Piet will write it (deadline 10/03)", ["Piet 2027-03-10"]),
+        ("Piet will submit it within 28/04 h. 12.00", ["Piet 2027-04-28"]),
+        ("Request an offer (Anna, until next meeting)", ["Anna"]),
+        ("Anna to draft WP2, Piet WP3", []),
+        ("Logos: see action list", []),
         ("Members to send their lists", ["All"]),
         ("Each cluster has to send its costs", ["Each cluster"]),
         ("Draft an index. Resp.: Piet. Date: 30/04", ["Piet 2027-04-30"]),

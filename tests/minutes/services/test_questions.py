@@ -215,6 +215,7 @@ def test_decision_under_notes_is_asked_about(group):
     "entry",
     [
         "Action: All clusters except Lisbon read the report",
+        "Action: All partners (except Lisbon) to read the report",
         table(" | Read the report | all but PT | | "),
     ],
 )

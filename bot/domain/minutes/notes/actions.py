@@ -338,6 +338,11 @@ def _day(reading: dates.DateReading | None, held_on: date) -> date | None:
         # Of two readings the later one is preferred, but an action may be overdue.
         words, count = _NUMERIC_DAY.subn(_spelled_out, reading.words, count=1)
         day_first = dates.read(words, dates.DateContext(day=held_on)) if count else None
+        if day_first is None and (figures := _NUMERIC_DAY.search(reading.words)):
+            # "Deadline 10/03" is found in a sentence, but is no date by itself.
+            day_first = dates.read(
+                _spelled_out(figures), dates.DateContext(day=held_on)
+            )
         if isinstance(day_first, dates.ExactDate | dates.PastDate):
             return day_first.day
     if isinstance(reading, dates.AmbiguousDate):

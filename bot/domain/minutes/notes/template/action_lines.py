@@ -18,11 +18,13 @@ _SYNONYMS = {
     r"^((?:\w+ ){1,3})ha(?:s|ve) to ": r"\1to ",
     r"\bResp\.?:": "Responsible:",
     r"(?<=[.,;] )Date:": "Deadline:",
+    r"\bwithin (?=\d\d?[./]\d)": "by ",
+    r"(?<=\d),? (?:h\.?|at) \d\d?[.:]\d\d\.?$": "",
+    # That is when an action without a date is due.
+    r",? (?:by|until|before) (?:the )?next meeting(?=[).]*$)": "",
 }
 _NEXT_TASK = re.compile(r"(?:(?<=\.)|;|,? and(?= \w+ will )) (?=[A-ZÀ-Þ])")
-_ALL_EXCEPT = re.compile(
-    r"(?i)((?:all|every\w*)(?: clusters?)?) \(?(?:except|but)(?: for)? "
-)
+_ALL_EXCEPT = re.compile(r"(?i)((?:all|every\w*)(?: \w+)?) \(?(?:except|but)(?: for)? ")
 _LOOSE_DEADLINE = re.compile(
     r"(?i)(?:until|till?|within) .+|(?:this|next) week|tomorrow"
 )
@@ -30,6 +32,7 @@ _MONTH = "|".join(month_name[1:])
 _POSSIBLE_DEADLINE = re.compile(
     rf"(?:\b\d\d?[./]\d\d?|(?:\bfor \d\d?|(?<=, )[\w ]+) (?:{_MONTH}))$"
 )
+_VAGUE = re.compile(r"\w+(?: (?:it|them|this)(?: \w+)?)?")
 _MAX_NAME_WORDS = 10
 _MAX_TASKS = 12
 
@@ -65,6 +68,13 @@ def _with_deadline(action: ProposedAction, reader: ActionReader) -> ProposedActi
     if _LOOSE_DEADLINE.fullmatch(action.due_text):
         text = action.text.removesuffix(action.due_text.rstrip("."))
         return replace(action, text=as_sentence(text))
+    return action
+
+
+def with_topic(action: ProposedAction, agenda_item: str) -> ProposedAction:
+    """Add the agenda item to a task such as "Submit", which says nothing in a list."""
+    if agenda_item and action.owners and _VAGUE.fullmatch(action.text):
+        return replace(action, text=f"{action.text} ({agenda_item})")
     return action
 
 

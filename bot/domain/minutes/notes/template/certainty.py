@@ -42,7 +42,8 @@ _NO_TASK = (
     r"|(?:is|are)(?! to | going | in charge | responsible )) "
 )
 _OTHER_SUBJECT = re.compile(
-    r"(?:(?:[;,.]| but| so| and then)(?: [a-z]+)?| asks| tells) ([A-ZÀ-Þ]\w+) [a-z]"
+    r"(?:(?:[;,.]| but| so| and then)(?: [a-z]+)?| asks| tells) ([A-ZÀ-Þ]\w+) "
+    r"(?:[a-z]|[A-Z]{2})"
 )
 _DEADLINE = r"\b(?:by|before|until|till?|due|bis) \d"
 

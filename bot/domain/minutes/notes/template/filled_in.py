@@ -24,7 +24,11 @@ from bot.domain.minutes.notes.models import (
     ProposedDecision,
 )
 from bot.domain.minutes.notes.template import certainty, places
-from bot.domain.minutes.notes.template.action_lines import read_tasks, without_exception
+from bot.domain.minutes.notes.template.action_lines import (
+    read_tasks,
+    with_topic,
+    without_exception,
+)
 from bot.domain.minutes.notes.template.places import Place, PlacedLine
 
 _YES = r"x+|y|yes|ja|oui|si|ok|1|\[x\]|[✓+]"
@@ -34,12 +38,14 @@ _EMPTY = r"\W*(?:none|n/?a|nil|nothing|no (?:decision|action)s?)?\W*"
 _NONE = (
     r"(?:none|(?:there were )?no (?:formal |new |further )?(?:decision|action)s?)"
     r"(?: was| were)?(?: taken| made| needed| required| today| yet)*(?: ?[,(-].*)?"
-    r"|see (?:the )?(?:a-\d+|table|action list|above|below)(?: above| below)?"
+    r"|(?:\w+: )?(?:see|as) (?:the )?(?:a-\d+|table|(?:action )?list|above|below)"
+    r"(?: above| below)?"
 )
 _REMARK = r"(?:(?: ?[,;:.!(-]| (?:with|without|as|by|unanim)\w*\b)[^?]*)?"
 _UNFINISHED = (
     r"not yet|not done|(?:still )?(?:open|waiting|ongoing)|awaiting|in progress|started"
     r"|postponed|delayed|to do|on hold|in hand|in process|outstanding|under ?way"
+    r"|on[ -]going|chasing|part(?:ly|ially) done"
 )
 _POSTPONED = re.compile(r"(?i)(?:postponed|delayed) (?:to|until) (\d[^,;(]+)")
 _ALL = re.compile(r"(?i)^all (?=done|complete|finished)")
@@ -306,7 +312,7 @@ class FilledInReader:
         for action in actions:
             self._add_action(
                 replace(
-                    action,
+                    with_topic(action, self._agenda_item),
                     is_suggestion=not is_certain,
                     entry=line.text,
                     excluded=excluded,

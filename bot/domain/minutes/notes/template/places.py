@@ -77,6 +77,8 @@ _NUMBER_TAG = re.compile(r" \(recorded as \**[DA]-\d(?:[^()]|\([^()]*\)){0,300}\
 _DATE_TAG = re.compile(r"(?<=[|\t])[^|\t]{1,200} \(recorded as (\d\d? \w+ \d{4})\)")
 APOLOGIES = re.compile(r"Apologies: (.+)\.")
 _TITLE_LINES = 3
+# In words. After "We agreed to:", each list item is a decision of its own.
+_MIN_INTRODUCTION = 4
 _ITEM = re.compile(r"(?i)[\s#*]*item \d{1,3}[a-z]?\b")
 _NOTES_LABEL = re.compile(r"^[\s*#]*Notes\**:\**")
 _MARKER = re.compile(r"(?i)(?:(decision)|action(?: point| item)?)s?(?: \d\d?)? ?:")
@@ -182,9 +184,22 @@ def placed_lines(text: str) -> Iterator[PlacedLine]:
             start = lines.pop()
             whole = f"{start.text} {line.text}"
             lines.append(replace(start, raw=f"{start.raw} {line.text}", text=whole))
+        elif lines and _is_point_of(lines[-1], line):
+            start = lines.pop()
+            whole = f"{start.text}{'' if start.text.endswith(':') else ';'} {line.text}"
+            lines.append(replace(start, raw=f"{start.raw}\n{line.raw}", text=whole))
         elif line.text or line.place is not Place.PROSE:
             lines.append(line)
     return iter(lines)
+
+
+def _is_point_of(entry: PlacedLine, line: PlacedLine) -> bool:
+    """Whether a list item completes a decision such as "It has three parts:"."""
+    is_pair = entry.place is line.place is Place.DECISION and not line.is_struck
+    is_point = is_pair and read_row(line.raw).is_bullet
+    is_introduction = entry.raw.partition("\n")[0].rstrip().endswith(":")
+    is_introduction &= len(entry.text.split()) >= _MIN_INTRODUCTION
+    return is_point and is_introduction and len(entry.text) < MAX_ITEM_LENGTH
 
 
 def _continues(entry: PlacedLine, line: PlacedLine) -> bool:
