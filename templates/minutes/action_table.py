@@ -12,6 +12,7 @@ from bot.domain.minutes.edits import without_marks
 from bot.domain.minutes.models import NO_OWNER, ActionRow
 from bot.domain.minutes.notes import statuses
 from bot.domain.minutes.notes.actions import read_due
+from bot.domain.minutes.notes.duplicates import keywords, similarity
 from bot.domain.minutes.notes.tables import read_header
 from bot.domain.minutes.notes.template import places
 from templates.common.text import markdown_inline
@@ -124,8 +125,12 @@ def _row_for(typed: TypedRow, rows: Sequence[ActionRow], day: date) -> ActionRow
     due = read_due(html.unescape(typed.due), day)
     worded = [row for row in rows if text in map(_letters, (row.text, *row.written))]
     numbered = [row for row in rows if numbers.intersection(row.numbers)]
+    words = keywords(typed.text)  # the number may be the secretariat's own
+    related = [
+        row for row in numbered if not text or similarity(words, keywords(row.text))
+    ]
     return max(
-        worded or numbered,
+        worded or related,
         key=lambda row: (row in numbered, row.due == due, typed.owner in row.owner),
         default=None,
     )

@@ -1,4 +1,4 @@
-"""The minutes as a PDF in the group's design, with each decision and action once."""
+"""The minutes as a PDF in the group's design, ending with the table of actions."""
 
 import html
 import json
@@ -113,7 +113,7 @@ def for_reading(record: MinutesSource) -> str:
     body = document.marked_text(record)
     if record.action_table is None or lists.is_rewritten(body):
         return printable(body)
-    text, typed = without_tables(_without_action_lists(body))
+    text, typed = without_tables(_without_entries(body, record.action_table))
     if notes := notes_section(text):
         head, _, tail = text.rpartition(notes)
         text = head + reduce(_with_action_number, record.action_table, notes) + tail
@@ -157,8 +157,9 @@ def _with_remarks(attendance: str, remarks: str) -> str:
     return f"\n{join([attendance, *others])}\n"
 
 
-def _without_action_lists(body: str) -> str:
-    entries = {e.line for ref, e in read_entries(body).items() if ref.startswith("A")}
+def _without_entries(body: str, rows: Sequence[ActionRow]) -> str:
+    refs = {f"A-{number}" for row in rows for number in row.numbers}
+    entries = {e.line for ref, e in read_entries(body).items() if ref in refs}
     text = "\n".join(line for line in body.split("\n") if line.strip() not in entries)
     return _EMPTY_SECTION.sub("", f"{text}\n").rstrip()
 
@@ -213,16 +214,18 @@ def _with_number(notes: str, entry: Entry) -> str | None:
 
 def _with_action_number(notes: str, row: ActionRow) -> str:
     """Add an action's number to its line, with anything that was saved differently."""
+    if not row.written:
+        return notes
     facts = [format_numbers(row.numbers)]
     if "owners" in row.amended:
         facts.append(f"reassigned to {row.owner}")
     if "due" in row.amended and row.due:
         facts.append(f"now due {long_date(row.due)}")
-    wording = min(row.written, default=row.text)
+    wording = min(row.written)
     found = _lines_with(notes, wording) or _lines_with(notes, wording.split(" (")[0])
     if found[1:] and row.due:
         found = [line for line in found if f" {row.due:%-d %B}" in line]
-    if len(found) != 1 or not row.written or f"A-{row.numbers[0]}" in found[0]:
+    if len(found) != 1 or f"A-{row.numbers[0]}" in found[0]:
         return notes
     return notes.replace(
         found[0], _tagged(found[0], markdown_inline(wording), facts), 1

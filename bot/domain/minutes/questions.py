@@ -29,7 +29,8 @@ def with_questions(item: NotesItem, answers: Answers) -> NotesItem:
     if Question.OWNER in item.questions and not (item.written or item.numbers):
         item = replace(item, selected=False)  # it may be only a remark
     for question in item.questions:
-        if answer := answers.get(_key(item, question)):
+        answer = answers.get(_key(item, question))
+        if answer and question in item.questions:  # an earlier answer may settle it
             item = _answered(item, question, answer)
     return item
 

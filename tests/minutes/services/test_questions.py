@@ -260,3 +260,15 @@ def test_unreadable_deadline_is_asked_about(group):
     assert "When is this due?" in group.save(
         2, after(group.template(2), "Action", entry)
     )
+
+
+def test_own_number_does_not_hide_a_row_behind_another_action(group):
+    group.save(2, table("A-1 | Pay the bill | Piet | 1 May | Done"))
+
+    assert "| Pay the bill |" in group.printed(2)
+
+
+def test_listed_action_is_printed_even_without_a_record(group):
+    group.edit_whole(1, "- **A-1**", "- **A-9** Pay the bill (Porto)\n- **A-1**")
+
+    assert "Pay the bill" in group.printed(1)
