@@ -289,8 +289,7 @@ def remarks(preview: NotesPreview, *, with_earlier: bool) -> Iterator[str]:
             f"{meeting.ref} already has minutes. These will replace them as a new "
             "version."
         )
-    for edit in draft.correction.lost if draft.correction else ():
-        yield f"Edit not carried over: {edit.after or f'(deleted) {edit.before}'}"
+    yield from _lost_edits(draft)
     yield from _questions(draft)
     if draft.is_attendance_only:
         yield (
@@ -305,6 +304,14 @@ def remarks(preview: NotesPreview, *, with_earlier: bool) -> Iterator[str]:
         yield f"Only the first {MAX_ITEMS} decisions and actions were read."
     for item in _items_of_kind(preview, NotesItemKind.DONE) if with_earlier else ():
         yield f"Reported as done: {_references(item)}"
+
+
+def _lost_edits(draft: NotesDraft) -> Iterator[str]:
+    lost = draft.correction.lost if draft.correction else ()
+    if lost:
+        yield f"These notes replace {count(len(lost), 'edited line')}."
+    for edit in lost:
+        yield f"Edit not carried over: {edit.after or f'(deleted) {edit.before}'}"
 
 
 def _questions(draft: NotesDraft) -> Iterator[str]:
@@ -404,5 +411,6 @@ def _line(preview: NotesPreview, item: NotesItem) -> str:
         details.append(preview_items.closure(item))
     mark = "x" if item.selected else " "
     suffix = "; ".join(filter(None, details))
-    line = f"  [{'?' if item.is_asked else mark}] {preview_items.title(item)}"
+    is_left_out = item.choices or (item.questions and not item.selected)
+    line = f"  [{'?' if is_left_out else mark}] {preview_items.title(item)}"
     return f"{line} ({suffix})" if suffix else line

@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 from bot.playground.people.interactions import blocks_of
 from bot.playground.schema import elements
+from templates.minutes.messages import MORE
 
 from life import forms
 from life.events import MARKER, Output, file_text
@@ -176,6 +177,10 @@ class SlackPerson(Person):
         if not matches:
             return self
         surface, block_id, action_id, value, label = self.group.pick(matches)
+        if action_id == MORE:  # its options stand for buttons
+            return self.do(
+                f"chooses [{label}]", lambda: self.client.choose(surface, MORE, label)
+            )
         return self.do(
             f"presses [{label}] ({action_id} {value})",
             lambda: self.client.press(
@@ -200,7 +205,10 @@ class SlackPerson(Person):
 
 def _buttons(surface):
     for block, element in elements(blocks_of(surface)):
-        if element["type"] in {"button", "overflow"}:
+        if (
+            element["type"] in {"button", "overflow"}
+            or element.get("action_id") == MORE
+        ):
             for option in element.get("options", [element]):
                 yield Button(
                     surface,

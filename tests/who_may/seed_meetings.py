@@ -177,7 +177,7 @@ def _circulate(scene):
         nonce="correction",
         text=scene.mark("It was different"),
     )
-    ids.correction = correction.feedback.id
+    ids.minutes_correction = correction.feedback.id
     ids.answered = scene.do(
         minutes.suggest_correction,
         "member",

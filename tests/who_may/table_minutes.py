@@ -146,7 +146,7 @@ RULES: Table = {
         ),
     ),
     "minutes.commands.resolve_correction": (
-        requires(WRITE, arguments=by_id("answer_id", "correction")),
+        requires(WRITE, arguments=by_id("answer_id", "minutes_correction")),
     ),
     "minutes.commands.approve": (
         requires(APPROVE, arguments=by_number("approved_meeting", revision=1)),

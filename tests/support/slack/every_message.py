@@ -396,7 +396,9 @@ _MESSAGES: dict[MessageKind, MessageFactory] = {
         key="minutes:1:r1:withdrawn",
     ),
     K.MINUTES_CORRECTED: _message(K.MINUTES_CORRECTED, "answered", to="member"),
-    K.MINUTES_CORRECTION: _message(K.MINUTES_CORRECTION, "correction", to="chair"),
+    K.MINUTES_CORRECTION: _message(
+        K.MINUTES_CORRECTION, "minutes_correction", to="chair"
+    ),
     K.POLL_OPENED: _message(K.POLL_OPENED, "poll_open", to="channel"),
     K.POLL_REFRESH: _message(K.POLL_REFRESH, "poll_open", to="channel"),
     K.POLL_OVER: _message(K.POLL_OVER, "poll_decided", to="channel"),
