@@ -23,7 +23,7 @@ _TABLE = re.compile(r"(?m)^\|.*\n\| --- .*(?:\n\|.*)*")
 _COLUMNS = (*places.ACTION_COLUMNS, places.COMMENT)
 _STATUS_WORD = re.compile(r"(?i)(done|dropped|open)(?: ?[-\u2013\u2014,;.] |$)")
 _NUMBER = re.compile(r"(?i)|new|\W*|\S*\d\S*")
-_NOT_TRACKED = "Not on the action list"
+_NOT_TRACKED = "Not tracked"
 
 
 class TypedRow(NamedTuple):

@@ -195,3 +195,9 @@ def test_line_with_an_owner_is_an_action(words, expected):
     clear = [each for each in notes.actions if not each.is_suggestion]
 
     assert [f"{a.owners[0]} {a.due or a.due_text}".strip() for a in clear] == expected
+
+
+def test_words_inside_a_task_stay():
+    assert ticked("Action", "Anna checks who has to pay") == [
+        "Anna checks who has to pay"
+    ]

@@ -182,7 +182,7 @@ def test_minutes_end_with_the_actions_as_of_their_meeting(group):
 def test_typed_row_without_a_record_is_still_printed(group):
     group.save(2, table("9 | Pay the bill | Anna | 1 May | Done"))
 
-    assert "| Pay the bill | Anna | 1 May | Done | Not on" in group.printed(2)
+    assert "| Pay the bill | Anna | 1 May | Done | Not tracked" in group.printed(2)
 
 
 @pytest.mark.parametrize(
@@ -272,3 +272,11 @@ def test_listed_action_is_printed_even_without_a_record(group):
     group.edit_whole(1, "- **A-1**", "- **A-9** Pay the bill (Porto)\n- **A-1**")
 
     assert "Pay the bill" in group.printed(1)
+
+
+def test_entry_that_only_resembles_a_row_is_asked_about(group):
+    row = table(" | Send the draft survey to the hospitals | Piet | | ")
+    entry = "Piet to send the draft survey to the hospitals and clinics"
+    text = f"{group.template(2)}\n\n{row}\n\nAction: {entry}"
+
+    assert "a similar action" in group.save(2, text)

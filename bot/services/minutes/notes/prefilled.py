@@ -97,7 +97,8 @@ def _with_added(
             {history.cluster_of.get(key, key) for key in each.owners}
             for each in (item, twin)
         )
-        if item.due not in {None, twin.due} or not own <= theirs:
+        is_reworded = keywords(item.text) != keywords(twin.text)
+        if is_reworded or item.due not in {None, twin.due} or not own <= theirs:
             items.append(
                 replace(item, selected=False, is_suggestion=True, warning=_IN_TABLE)
             )

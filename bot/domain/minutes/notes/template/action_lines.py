@@ -15,7 +15,7 @@ from bot.domain.minutes.notes.models import ProposedAction
 _SYNONYMS = {
     r"^I(?: will|['\u2019]ll| to) ": "",
     r"^(?:Members|Clusters|Partners)(?= to | will |:)": "All",
-    r"^((?:\w+ ){1,3})ha(?:s|ve) to ": r"\1to ",
+    r"^((?:[A-ZÀ-Þ]\w+ |and |clusters? ){1,3})ha(?:s|ve) to ": r"\1to ",
     r"\bResp\.?:": "Responsible:",
     r"(?<=[.,;] )Date:": "Deadline:",
     r"\bwithin (?=\d\d?[./]\d)": "by ",
