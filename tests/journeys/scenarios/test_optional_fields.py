@@ -151,7 +151,7 @@ def opened(harness, reset, finished):
         for item in harness.slack.workspace.published
         if item.kind == "modal" and item.body["title"]["text"] != "Forged"
     ]
-    # Commands run concurrently, so the forms to add and to edit open in either order.
+    # A form to edit a record shows more than the same form to add one.
     return built + sorted(shown, key=lambda pair: -str(pair[1]).count("'initial_"))
 
 
