@@ -38,11 +38,15 @@ _CONTENTS = {Aspect.TEXT, Aspect.REVISION, Aspect.PICTURE}
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Ancestor:
-    """A draft's parts and subtitle; ``removed`` parts stay in, as they may return."""
+    """A draft's parts and subtitle; ``removed`` parts stay in, as they may return.
+
+    ``analysis`` stays as it was printed, whatever versions have been imported since.
+    """
 
     outline: Outline
     subtitle: str
     removed: frozenset[str] = frozenset()
+    analysis: str = ""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -120,6 +124,7 @@ class _Builder:
         return Ancestor(
             outline=self._in_order([*map(self._part, parts.values())]),
             subtitle=self._subtitle,
+            analysis=self.ancestor.analysis,
             removed=frozenset(anchor for anchor in removals if removals[anchor]),
         )
 

@@ -4,28 +4,28 @@ import re
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from datetime import date
-from functools import partial
 from html import unescape
 
 from bot.domain.common.comparing.diff import changed_lines, changed_ranges
-from bot.domain.common.comparing.merging import Merged, merge
+from bot.domain.common.comparing.merging import merge
 from bot.domain.whitepaper import Snapshot
 from bot.domain.whitepaper.assembly import assemble
 from bot.domain.whitepaper.automatic_text import (
-    analysis_merge,
+    commentary,
     live_text,
     summary_edits,
 )
-from bot.domain.whitepaper.automatic_text.analysis_syntax import has_obstacles
+from bot.domain.whitepaper.automatic_text.commentary import Commentary
 from bot.domain.whitepaper.editions import editions_before
 from bot.domain.whitepaper.editors_check import edited_lines
 from bot.domain.whitepaper.models import ANALYSIS, SUMMARY
 from bot.domain.whitepaper.paper_import.conflicts import ConflictView
 from bot.domain.whitepaper.paper_import.reimport import GeneratedEdit
 from bot.domain.whitepaper.sections import FORM_LIMIT
-from bot.paper_import.sections import SectionText, with_references
+from bot.paper_import.analysis import aligned
+from bot.paper_import.sections import SectionText
 from templates.common.text import utf16_length
-from templates.whitepaper.documents import analysis, summaries
+from templates.whitepaper.documents import summaries
 from templates.whitepaper.documents.plain_text import plain_line
 
 _TOKEN = re.compile(r"\w+|\S")
@@ -88,59 +88,22 @@ def with_current_summary(
     return _with_former_bases(text, refreshed)
 
 
-def with_current_analysis(text: SectionText, snapshot: Snapshot) -> SectionText:
-    """Merge a file's list of obstacles with today's."""
-    section = text.section
-    if not (section and section.key == ANALYSIS and has_obstacles(text.region.body)):
-        return text
-    text = with_references(text)
-    shown = text.region.body
-    if text.edited == shown:
-        return replace(text, merged=Merged(text.current, text.current))
-    paper = assemble(snapshot, as_of=date.max)
-    today = summaries.printed_text(paper, section) or analysis.default_text(paper)
-    if today == shown:
-        return replace(text, printed=today, merged=Merged(text.edited, text.edited))
-    if not (has_obstacles(today) and text.edited.strip()):
-        return text
-    merged = analysis_merge.merge(
-        text.edited,
-        shown=shown,
-        today=today,
-        is_automatic=text.is_automatic,
-        refresh=partial(analysis.refreshed, paper),
-    )
-    region = replace(text.region, body=today if text.is_automatic else shown)
-    return replace(text, region=region, printed=today, merged=merged)
-
-
 def with_current_obstacles(view: ConflictView, snapshot: Snapshot) -> ConflictView:
-    """Bring both versions of an analysis in conflict up to date."""
+    """Give both versions of an analysis in conflict today's form."""
     paper = assemble(snapshot, as_of=date.max)
-    conflict = view.conflict
-    today = analysis.refreshed(paper, view.current) or analysis.default_text(paper)
-    if not (has_obstacles(today) and has_obstacles(conflict.current)):
-        return view
-    merged = analysis_merge.merge(
-        conflict.edited,
-        shown=conflict.current,
-        today=today,
-        is_automatic=not view.current,
-        refresh=partial(analysis.refreshed, paper),
-    )
-    refreshed = replace(conflict, current=today, edited=merged.theirs)
-    return replace(view, conflict=refreshed, printed=today)
+    texts = (view.conflict.current, view.conflict.edited, view.current)
+    current, edited, today = aligned(*map(paper.analysis_text, texts))
+    conflict = replace(view.conflict, current=current, edited=edited)
+    return replace(view, conflict=conflict, printed=today)
 
 
 def analysis_to_save(snapshot: Snapshot, body: str) -> tuple[str, set[str]]:
-    """Return an edit of the analysis as it is stored, and what to remember of it."""
-    paper = assemble(snapshot, as_of=date.max)
-    stored = analysis.stored_text(paper)
-    shown = analysis.refreshed(paper, stored)
-    if shown != stored:
-        # The editor did not see what is hidden at present, so did not delete it.
-        body = analysis_merge.with_hidden_parts(body, shown=shown, stored=stored)
-    return body, analysis.checksums(paper, body)
+    """Return an edit of the analysis as it is stored; it needs no checksums."""
+    text = assemble(snapshot, as_of=date.max).analysis_text(body)
+    if not commentary.is_commentary(text):
+        return body, set()
+    text = Commentary.parse(text).text()
+    return (text if commentary.written(text) else ""), set()
 
 
 def _with_former_bases(original: SectionText, refreshed: SectionText) -> SectionText:

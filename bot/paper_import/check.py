@@ -13,9 +13,9 @@ from functools import cached_property, partial
 from bot.domain.common.comparing.diff import pair_paragraphs, similarity
 from bot.domain.common.comparing.merging import merge_order, merge_texts, moved_items
 from bot.domain.common.folding import letters_only
+from bot.domain.common.sentences import split
 from bot.domain.whitepaper import DRAFTING, Edition, Snapshot
 from bot.domain.whitepaper.assembly import assemble
-from bot.domain.whitepaper.automatic_text.analysis_syntax import has_obstacles
 from bot.domain.whitepaper.editions import Stamp, editions_before
 from bot.domain.whitepaper.former_layout import (
     without_layout_changes,
@@ -48,6 +48,7 @@ from bot.paper_import.paragraphs import MIN_SIMILARITY
 from bot.paper_import.records.facts import ORGANISATION
 from bot.paper_import.sections import without_prompt
 from bot.paper_import.structure import Versions
+from templates.whitepaper.documents.analysis import TABLE_HEAD
 from templates.whitepaper.documents.customising.template_sources import (
     NO_CUSTOM_TEMPLATES,
     CustomTemplates,
@@ -189,6 +190,11 @@ class _Check:
             for before, after in _pairs(base, file):
                 yield replace(location, before=before, after=after, reason=reason)
             return
+        if self._lists_obstacles(anchor):
+            if current != base:
+                yield replace(location, finding=Finding.KEPT)
+            yield from _ignored_edits(location, base, file, following)
+            return
         expected = file
         if current != base:
             # Renumbering shows in the list of references, which is named once.
@@ -201,21 +207,16 @@ class _Check:
                 yield from (each for each in kept if each.after not in current)
             if _word_changes(base, file) == _word_changes(current, following):
                 return
-            if self._lists_obstacles(anchor):
-                hidden = [*_hidden_quotations(location, base, file, current, following)]
-                yield from hidden
-                if hidden or following != current:
-                    return
             merged = merge_texts(*("\n".join(text) for text in (base, current, file)))
             expected = [*filter(None, merged.theirs.split("\n"))]
         for finding in _findings(location, current, expected, following):
             yield self._explained(finding, base, file, is_changed=current != base)
 
     def _lists_obstacles(self, anchor: str) -> bool:
-        """Whether a part is merged by subsection, which keeps the editor's lines."""
-        part = self.current.by_anchor.get(anchor)
-        region = part.region if part else None
-        return bool(region and region.key == ANALYSIS and has_obstacles(region.body))
+        """Whether a part is the generated analysis, which has its own order."""
+        parts = (outline.by_anchor.get(anchor) for outline in self._outlines)
+        has_table = (part and TABLE_HEAD in part.markdown for part in parts)
+        return anchor == f"{CHAPTER_PREFIX}{ANALYSIS}" and any(has_table)
 
     def _kept_wording(
         self, location: GeneratedEdit, base: _Lines, file: _Lines, following: _Lines
@@ -312,22 +313,23 @@ class _Check:
         return _location(self.following.parts[max(at - 1, 0)]).title
 
 
-def _hidden_quotations(
-    location: GeneratedEdit,
-    base: _Lines,
-    file: _Lines,
-    current: _Lines,
-    following: _Lines,
+def _ignored_edits(
+    location: GeneratedEdit, base: _Lines, file: _Lines, following: _Lines
 ) -> Iterator[GeneratedEdit]:
-    """Yield the edited quotations that are saved, but hidden with their practice."""
-    items = (line for line in {*following} - {*current} if line.startswith("• "))
-    updated = set(references_in("\n".join(items)))
-    for line in file:
-        ref = next(iter(references_in(line)), "")
-        is_missing = line.startswith("• ") and line not in (*base, *following)
-        if is_missing and ref and ref not in updated:
-            reason = f"this quotation won't be printed while {ref} isn't listed here"
-            yield replace(location, after=line, finding=Finding.KNOCK_ON, reason=reason)
+    """Yield the edits that will not be printed, wherever their sentences end up."""
+    old, new, printed = map(_sentences, (base, file, following))
+    for before, after in _pairs(base, file):
+        lost = [t for t in after.split("\n") if _sentences([t]) - old - printed]
+        if lost or (_sentences([before]) - new) & printed:
+            kept = [line for line in before.split("\n") if line in following]
+            yield replace(location, before="\n".join(kept), after="\n".join(lost))
+    moved = moved_items(base, file)
+    if moved and moved_items(file, following):
+        yield replace(location, before="\n".join(moved), after="\n".join(moved))
+
+
+def _sentences(lines: _Lines) -> set[str]:
+    return {each.removeprefix("• ") for each in split("\n".join(lines))}
 
 
 def _level_of(part: Part) -> tuple[PartKind, list[str]]:

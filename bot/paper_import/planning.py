@@ -10,6 +10,7 @@ from dataclasses import dataclass, replace
 from bot.domain.group.clusters import Theme
 from bot.domain.whitepaper import Edition, Section, Snapshot
 from bot.domain.whitepaper.markup.markers import EditedDraft
+from bot.domain.whitepaper.models import ANALYSIS
 from bot.domain.whitepaper.paper_import.reimport import (
     PaperImportPlan,
 )
@@ -69,8 +70,11 @@ def plan_draft(
     Raises:
         ImportRejectedError: The key in a marker has been changed.
     """
+    outline = outline_of(edition.markdown)
+    regions = {p.region.key: p.region.body for p in outline.parts if p.region}
     ancestor = Ancestor(
-        outline=outline_of(edition.markdown),
+        outline=outline,
+        analysis=regions.get(ANALYSIS, ""),
         subtitle=read_front_matter(edition.markdown)[0].subtitle,
     )
     for version in earlier:
@@ -140,6 +144,7 @@ def _plan(
         purpose=section_texts.purpose_blocks(base.parts, purposes),
         is_exact=is_exact,
         version=incoming.version,
+        printed_analysis=ancestor.analysis,
     )
     plan = texts.plan()
     plan = replace(plan, losses=(*plan.losses, *changed_levels(base, found)))

@@ -3,11 +3,16 @@
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
+from datetime import date
 
+from bot.domain.common.comparing.merging import merge
 from bot.domain.group.clusters import Theme
+from bot.domain.practices.content import LABELS
 from bot.domain.whitepaper import Section, SectionMode
+from bot.domain.whitepaper.assembly import assemble
+from bot.domain.whitepaper.automatic_text.quotations import Quotation
 from bot.domain.whitepaper.markup.markers import Region
-from bot.domain.whitepaper.models import TITLE_PAGE, opening_key
+from bot.domain.whitepaper.models import ANALYSIS, TITLE_PAGE, opening_key
 from bot.domain.whitepaper.paper_import.record_fields import PURPOSE
 from bot.domain.whitepaper.paper_import.reimport import (
     UNPLACED,
@@ -18,8 +23,8 @@ from bot.domain.whitepaper.paper_import.reimport import (
 )
 from bot.paper_import import sections as section_texts
 from bot.paper_import import structure
+from bot.paper_import.analysis import PrintedAnalysis
 from bot.paper_import.automatic_text import (
-    with_current_analysis,
     with_current_facts,
     with_current_summary,
 )
@@ -36,6 +41,9 @@ from bot.paper_import.outline import (
 )
 from bot.paper_import.sections import SectionText
 from bot.paper_import.structure import Versions
+from templates.whitepaper.documents.analysis import default_text
+
+_DIFFICULTIES = f"**{LABELS['difficulties']}.**"
 
 
 @dataclass(kw_only=True)
@@ -49,6 +57,7 @@ class TextPlanner:
     purpose: Sequence[Block]
     is_exact: bool
     version: str = ""
+    printed_analysis: str = ""
     written: dict[str, SectionText] = field(default_factory=dict)
     _passages: list[GeneratedEdit] = field(default_factory=list)
     _unplaced: list[str] = field(default_factory=list)
@@ -71,10 +80,10 @@ class TextPlanner:
         seen = {text.region.key for text in texts}
         unseen = (s for s in sections.values() if s.has_words and s.key not in seen)
         texts += map(section_texts.unseen_text, unseen)
+        texts = [self._analysis(t) if t.region.key == ANALYSIS else t for t in texts]
         texts = with_current_facts(texts, self._passages, self.versions.shortened)
         snapshot = self.versions.snapshot
         texts = [with_current_summary(t, snapshot, self.version) for t in texts]
-        texts = [with_current_analysis(text, snapshot) for text in texts]
         # An empty section always shows its default text, and the check says so.
         texts = [t for t in texts if t.edited.strip() or not t.region.has_default_text]
         stored = sections[UNPLACED].body if UNPLACED in sections else ""
@@ -87,6 +96,34 @@ class TextPlanner:
             losses=() if self.is_exact else (Loss(LossKind.NO_BASE),),
             sections=(*self.chapters, *self._opened),
         )
+
+    def _analysis(self, text: SectionText) -> SectionText:
+        """Keep the editors' own words, and pass corrections on to the practices."""
+        is_unedited = text.edited == text.region.body
+        has_no_words = text.is_automatic or not text.edited.strip()
+        if text.section is None or (is_unedited and has_no_words):
+            return text
+        paper = assemble(self.versions.snapshot, as_of=date.max)
+        stored = paper.analysis_text(text.section.body or "")
+        printed = self.printed_analysis if self.is_exact else default_text(paper)
+        analysis = PrintedAnalysis(printed, stored)
+        for quotation, words in analysis.corrections(text) if self.is_exact else ():
+            self._correct_card(quotation, words)
+        return analysis.as_commentary(text)
+
+    def _correct_card(self, quotation: Quotation, words: str) -> None:
+        """Apply a quotation's correction as if it had been typed in its practice."""
+        card = self.versions.base.by_anchor.get(quotation.ref.lower())
+        if card is None:
+            return
+        typed = next((p for p in self._passages if p.anchor == card.anchor), None)
+        passage = typed or _passage(card.anchor, card, card.all_blocks, card.all_blocks)
+        start, label, rest = passage.before.partition(_DIFFICULTIES)
+        rest = rest.replace(quotation.words.rstrip("."), words.rstrip("."), 1)
+        after = merge(passage.before, passage.after, start + label + rest)
+        if after and after != passage.after:
+            self._passages = [each for each in self._passages if each is not typed]
+            self._passages.append(replace(passage, after=after))
 
     def _sections(self) -> dict[str, Section]:
         """Return the sections that can take text, with all themes' introductions."""
@@ -150,14 +187,7 @@ class TextPlanner:
     def _add_passage(
         self, anchor: str, part: Part, old: Sequence[Block], new: Sequence[Block]
     ) -> None:
-        passage = GeneratedEdit(
-            line=new[0].position,
-            before="\n\n".join(block.text for block in old),
-            after="\n\n".join(block.text for block in new),
-            anchor=anchor,
-            section=part.section_key,
-            is_passage=True,
-        )
+        passage = _passage(anchor, part, old, new)
         if passage.before != passage.after:
             self._passages.append(passage)
 
@@ -242,3 +272,16 @@ class TextPlanner:
                 part.anchor,
                 SectionText(region=region, edited=edited, section=section),
             )
+
+
+def _passage(
+    anchor: str, part: Part, old: Sequence[Block], new: Sequence[Block]
+) -> GeneratedEdit:
+    return GeneratedEdit(
+        line=new[0].position,
+        before="\n\n".join(block.text for block in old),
+        after="\n\n".join(block.text for block in new),
+        anchor=anchor,
+        section=part.section_key,
+        is_passage=True,
+    )

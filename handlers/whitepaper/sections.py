@@ -8,6 +8,7 @@ from functools import partial
 from slack_sdk.models.views import View
 
 from bot.domain.whitepaper import Section, SectionState
+from bot.domain.whitepaper.automatic_text.commentary import TABLE
 from bot.domain.whitepaper.models import ANALYSIS, SUMMARY
 from bot.domain.whitepaper.outline import OutlineTemplate
 from bot.domain.whitepaper.sections import FORM_LIMIT, SectionHistory, StoredSection
@@ -25,7 +26,7 @@ from templates.common.pagination import RecordPageButton
 from templates.common.text import utf16_length
 from templates.whitepaper import comments, outline
 from templates.whitepaper import sections as section_views
-from templates.whitepaper.documents import summaries
+from templates.whitepaper.documents import analysis, summaries
 
 _DEFAULT_COMMENT_PERIOD = timedelta(days=14)
 
@@ -228,6 +229,9 @@ def _default_text(request: Request, section: Section) -> str:
         return ""
     paper = request.read(edition_service.current_document)
     remember_automatic_text(request, paper)
+    if section.key == ANALYSIS:
+        text = analysis.form_text(paper, section)
+        return text if TABLE in text and utf16_length(text) <= FORM_LIMIT else ""
     if not section.has_words:
         return summaries.default_texts(paper).get(section.key, "")
     text = summaries.printed_text(paper, section)

@@ -39,6 +39,10 @@ _MAX_EVIDENCE = 30
 _EDIT_PURPOSE = "/sig setup"
 # The message for each problem.
 _TEXTS: Mapping[PaperProblem, str] = {
+    PaperProblem.WITHHELD_TEXT: (
+        ":warning: {name} has a sentence from {sources}, which has been withdrawn or "
+        "restricted. Remove it before you publish: “{sentence}”"
+    ),
     PaperProblem.CONTACT_DETAILS: (
         "{name} contains contact details that would be published: {detail}"
     ),
@@ -85,7 +89,7 @@ _TEXTS: Mapping[PaperProblem, str] = {
         "{records} report difficulties with {detail}. Should a recommendation follow?"
     ),
     PaperProblem.OUTDATED_OBSTACLE: (
-        "{name} is out of date: difficulties with {detail} are reported by {records}."
+        "{name} discusses {detail}, but fewer than two practices report that obstacle."
     ),
     PaperProblem.WRONG_COUNT: "{name} says {detail}.",
     PaperProblem.OUTDATED_LINE: (

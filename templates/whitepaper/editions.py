@@ -321,7 +321,8 @@ def _blocked_next_step(readiness: Readiness) -> str:
     if Permission.IMPORT_WHITEPAPER in readiness.allowed:
         return "Next: resolve the items marked below."
     has_import_issues = readiness.conflicts or readiness.unplaced
-    if not has_import_issues and Permission.SUBMIT_PRACTICE in readiness.allowed:
+    needs_editor = has_import_issues or readiness.has_withheld_text
+    if not needs_editor and Permission.SUBMIT_PRACTICE in readiness.allowed:
         return "Next: share a practice."
     roles = inside(who_may(Permission.IMPORT_WHITEPAPER))
     return f"Next: {roles} can resolve the items marked below."

@@ -132,7 +132,7 @@ def _line(card: SectionCard, position: int | None = None) -> str:
         due = f":hourglass: {due}, overdue"
     mode = "theme introduction" if part.is_opening else _MODE_LABELS[part.mode]
     if part.key == ANALYSIS and part.is_unwritten:
-        mode = "lists any shared obstacles until someone writes it"
+        mode = "lists any shared obstacles"
     facts = filter(None, [state_of(part), mode, _owner(card), due])
     return f"*{number}{mrkdwn(part.title)}*{lock_icon}\n{' · '.join(facts)}"
 

@@ -14,6 +14,7 @@ from slack_sdk.models.blocks import (
 from slack_sdk.models.views import View
 
 from bot.domain.common.comparing.diff import DiffKind, DiffSegment
+from bot.domain.whitepaper.automatic_text.commentary import TABLE
 from bot.domain.whitepaper.markup.markers import with_section_markers
 from bot.domain.whitepaper.models import ANALYSIS, SUMMARY
 from bot.domain.whitepaper.sections import (
@@ -83,9 +84,8 @@ _LIVE_NOTICE = (
     "To go back to my version, clear the text and save."
 )
 _ANALYSIS_NOTICE = (
-    "Once you save this, I'll add nothing to it, but I'll keep its counts and "
-    "quotations up to date unless you reword them. To go back to my version, clear the "
-    "text and save."
+    "Write around the lines in brackets, which I fill in for each draft. To print only "
+    f"your own text, delete {TABLE}. To start again, clear the text and save."
 )
 _NOTICES = {SUMMARY: _LIVE_NOTICE, ANALYSIS: _ANALYSIS_NOTICE}
 _TOO_LONG_NOTICE = (

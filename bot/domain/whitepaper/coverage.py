@@ -13,7 +13,7 @@ from bot.domain.common.permissions import Permission
 from bot.domain.practices.difficulties import DIFFICULTY_KINDS
 from bot.domain.practices.images import PASTED
 from bot.domain.recommendations import Recommendation
-from bot.domain.whitepaper.automatic_text import live_analysis, obstacles
+from bot.domain.whitepaper.automatic_text import obstacles
 from bot.domain.whitepaper.document import (
     CaseBox,
     Document,
@@ -97,9 +97,15 @@ class Readiness:
         return has_unplaced(self.sections)
 
     @property
+    def has_withheld_text(self) -> bool:
+        """Whether the paper has a sentence of a withdrawn or restricted practice."""
+        return any(f.problem is PaperProblem.WITHHELD_TEXT for f in self.findings)
+
+    @property
     def is_blocked(self) -> bool:
-        """Whether conflicts, unplaced text or having no practices block publishing."""
-        return bool(self.conflicts) or self.unplaced or not self.practices
+        """Whether something must be resolved before the paper can be published."""
+        needs_editor = self.conflicts or self.unplaced or self.has_withheld_text
+        return bool(needs_editor) or not self.practices
 
     def without_endorsement_findings(self, refs: Collection[str]) -> Self:
         """Leave out the findings that no cluster has endorsed these recommendations."""
@@ -345,8 +351,7 @@ def _counted_kind(count: re.Match[str], paper: Document) -> str:
     for kind, label in DIFFICULTY_KINDS.items():
         if before.endswith(f"{label.lower()} (") and obstacles.reported(paper.register):
             return kind
-    rest = count.string[count.end() :].partition(".")[0]
-    return live_analysis.counted_kind(rest, paper.automatic_text)
+    return ""
 
 
 def _kind_in_heading(count: re.Match[str]) -> str:

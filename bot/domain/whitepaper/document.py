@@ -21,7 +21,7 @@ from bot.domain.practices.images import Picture
 from bot.domain.practices.repeats import is_result_repeated
 from bot.domain.recommendations import Recommendation
 from bot.domain.whitepaper.arrangement import RecordOrder
-from bot.domain.whitepaper.automatic_text import live_analysis
+from bot.domain.whitepaper.automatic_text import commentary, former_analysis
 from bot.domain.whitepaper.automatic_text.live_text import (
     SummaryEdits,
     refresh,
@@ -453,13 +453,16 @@ class Document:
         order = RecordOrder(self.order)
         return sorted(items, key=lambda item: order.key(item.ref))
 
+    def analysis_text(self, body: str) -> str:
+        """Return a version of the analysis in today's stored form."""
+        return former_analysis.converted(body, self.automatic_text, self.refs)
+
     def written_text(self, section: Section) -> str:
         """Return a section's text without the lines that are kept up to date."""
         body = section.body or ""
         known = self.automatic_text
         if section.key == ANALYSIS:
-            kinds = {box.ref: box.content.difficulty_kinds for box in self.register}
-            return live_analysis.written_part(body, known, kinds)
+            return commentary.written(self.analysis_text(body))
         if section.key != SUMMARY:
             return body
         kept = refresh(

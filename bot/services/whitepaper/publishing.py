@@ -28,6 +28,7 @@ from bot.domain.whitepaper.changes import parts
 from bot.domain.whitepaper.coverage import Readiness, has_unplaced
 from bot.domain.whitepaper.editions import next_publication, require_withdrawable
 from bot.domain.whitepaper.editors_check.checks import check, special_characters
+from bot.domain.whitepaper.editors_check.withheld_text import WithheldText
 from bot.domain.whitepaper.selection import printable
 from bot.services import practices
 from bot.services.group.unit_of_work import (
@@ -56,6 +57,10 @@ REASON_LIMIT = 500
 _BLOCKED = ErrorMessage(
     "The paper can't be published yet. See /whitepaper status for what's needed.",
     next_step="/whitepaper status",
+)
+_WITHHELD = (
+    "Nothing has been published. “{}” has a sentence from {}, which has been withdrawn "
+    "or restricted. Please remove it first: “{}”"
 )
 _CHANGED = (
     "A practice was edited, withdrawn, left out or put back while I was preparing the "
@@ -99,8 +104,8 @@ def prepare_publication(work: UserUnitOfWork) -> tuple[Snapshot, date, Readiness
 def publish(work: UserUnitOfWork, *, publication: PublishRequest) -> Edition:
     """Publish an edition; idempotent.
 
-    The authors of its practices are notified. It fails if there are conflicts or
-    unplaced text, or if the set of printable practices has changed.
+    The authors of its practices are notified. It fails if there are conflicts,
+    unplaced or withdrawn text, or if the set of printable practices has changed.
     """
     session = work.session
     sig = work.sig
@@ -119,6 +124,7 @@ def publish(work: UserUnitOfWork, *, publication: PublishRequest) -> Edition:
         raise InvalidTransitionError(_BLOCKED)
     if {practice.number for practice in printed} != set(publication.practices):
         raise StaleVersionError(_CHANGED)
+    _require_no_withheld_text(work, edition)
     published = replace(edition, state=EditionState.PUBLISHED, settled_at=work.now)
     stored = edition_rows.add(session, sig.id, published, pictures=publication.pictures)
     for practice in printed:
@@ -163,6 +169,15 @@ def load_message(work: UnitOfWork, message: OutboxMessage) -> Edition | None:
     return next(
         (edition for edition in stored if edition.id == message.object_id), None
     )
+
+
+def _require_no_withheld_text(work: UnitOfWork, edition: Edition) -> None:
+    """Check the finished text, which also has annexes and the group's own templates."""
+    snapshot = paper_rows.snapshot(work.session, work.sig.id, with_pictures=False)
+    withheld = WithheldText(snapshot)
+    for part in parts(edition.markdown).values():
+        for ref, sentence in withheld.found_in(f"{part.title}\n{part.text}"):
+            raise InvalidTransitionError(_WITHHELD.format(part.title, ref, sentence))
 
 
 def _readiness(work: UserUnitOfWork, snapshot: Snapshot) -> Readiness:

@@ -20,7 +20,7 @@ from bot.domain.overview.search import (
     practice_record,
 )
 from bot.domain.practices.search import PracticeLabels
-from bot.domain.whitepaper.automatic_text import live_analysis
+from bot.domain.whitepaper.automatic_text import commentary, former_analysis
 from bot.domain.whitepaper.models import ANALYSIS
 from storage.common.queries import column, pairs
 from storage.practices.queries import load_by_revision
@@ -226,7 +226,8 @@ def _sections(session: Session, ids: Ids) -> Iterator[SearchRecord]:
                 body = newest.body if newest else ""
                 if row.key == ANALYSIS:
                     # A quotation must not outlast its practice in the index.
-                    body = live_analysis.written_part(body, known=(), kinds={})
+                    body = former_analysis.converted(body, known=(), printed=())
+                    body = commentary.written(body)
                 yield _record(
                     RecordKind.SECTION,
                     row,

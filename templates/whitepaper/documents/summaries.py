@@ -55,7 +55,6 @@ def new_checksums(paper: Document) -> set[str]:
     checksums |= live_text.line_checksums(lines[ref] for ref in listed & lines.keys())
     checksums |= live_text.checksums(_further_messages(paper, printed))
     checksums |= edited_lines.new_baselines(paper)
-    checksums |= analysis.checksums(paper)
     return checksums - paper.automatic_text
 
 
@@ -63,7 +62,7 @@ def printed_text(paper: Document, section: Section) -> str:
     """Return a section's written text, with its unedited automatic parts updated."""
     body = section.body or ""
     if section.key == ANALYSIS:
-        return analysis.refreshed(paper, body)
+        return analysis.printed(paper, paper.analysis_text(body))
     if section.key != SUMMARY:
         return body
     return refreshed(paper, body, paper.summary_edits)

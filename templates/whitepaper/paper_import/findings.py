@@ -124,6 +124,11 @@ def _automatic(edit: GeneratedEdit) -> Advice:
     if edit.anchor.startswith("theme-") or has_default_text:
         key = edit.section if has_default_text else edit.anchor
         reason = "This text is automatic until you replace it with your own."
+        if key == ANALYSIS:
+            reason = (
+                "The table, headings and quotations come from the practices. You can "
+                "add your own paragraphs around them."
+            )
         return Advice(reason, Fix("Edit section", f"/whitepaper edit {key}"))
     # Text typed into the section would be printed as well, not instead.
     reason = (

@@ -157,7 +157,7 @@ def test_empty_section_file_imports_first_text(paper):
 
     paper.import_draft(file.replace("-->\n\n<!--", "-->\nThe first words.\n<!--"))
 
-    assert paper.body("analysis") == "The first words."
+    assert paper.body("analysis") == "The first words.\n\n[Table of obstacles]"
 
 
 def test_section_file_of_other_group_is_rejected(paper):

@@ -3,8 +3,10 @@
 from collections.abc import Collection, Iterable, Sequence
 from typing import NamedTuple
 
-from bot.domain.practices.difficulties import DIFFICULTY_KINDS
+from bot.domain.practices.difficulties import DIFFICULTY_KINDS, suggested_kinds
 from bot.domain.whitepaper.document import CaseBox
+
+_MAX_QUOTATIONS = 2
 
 
 class Obstacle(NamedTuple):
@@ -57,3 +59,35 @@ def unanswered(
             if len(cited) > 1 or len(kinds) == 1:
                 answered.add(obstacle.kind)
     return [obstacle for obstacle in obstacles if obstacle.kind not in answered]
+
+
+def quoted(
+    obstacles: Sequence[Obstacle], *, excluded: Collection[str] = ()
+) -> dict[str, list[CaseBox]]:
+    """Choose the practices to quote under each kind, none of them twice."""
+    chosen: dict[str, list[CaseBox]] = {obstacle.kind: [] for obstacle in obstacles}
+    taken = set(excluded)
+    # In turns and the rarest first, so that a common one leaves some for the others.
+    for obstacle in [*reversed(obstacles)] * _MAX_QUOTATIONS:
+        own = chosen[obstacle.kind]
+        countries = {box.content.country for box in own}
+        free = [box for box in _quotable(obstacle) if box.ref not in taken]
+        free.sort(key=lambda box: box.content.country in countries)
+        if free:
+            own.append(min(free, key=lambda box: len(box.content.difficulty_kinds)))
+            taken.add(own[-1].ref)
+    return chosen
+
+
+def _quotable(obstacle: Obstacle) -> list[CaseBox]:
+    """Return the practices whose words are about an obstacle, or else may be."""
+    clear = []
+    unclear = []
+    for box in (each for each in obstacle.boxes if each.content.difficulties):
+        labels = {DIFFICULTY_KINDS.get(kind) for kind in box.content.difficulty_kinds}
+        named = labels.intersection(suggested_kinds(box.content.difficulties))
+        if obstacle.label in named or len(labels) == 1:
+            clear.append(box)
+        elif not named:
+            unclear.append(box)
+    return clear or unclear

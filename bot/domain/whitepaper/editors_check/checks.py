@@ -15,7 +15,8 @@ from bot.domain.practices.difficulties import DIFFICULTY_KINDS
 from bot.domain.practices.images import image_name
 from bot.domain.recommendations.rounds import OPEN
 from bot.domain.whitepaper import prose
-from bot.domain.whitepaper.automatic_text import live_analysis, obstacles
+from bot.domain.whitepaper.automatic_text import commentary, obstacles
+from bot.domain.whitepaper.automatic_text.commentary import Commentary
 from bot.domain.whitepaper.automatic_text.whats_new import WhatsNew
 from bot.domain.whitepaper.document import (
     CaseBox,
@@ -32,6 +33,7 @@ from bot.domain.whitepaper.editors_check import (
 from bot.domain.whitepaper.editors_check.country_lists import wrong_origins
 from bot.domain.whitepaper.editors_check.outdated_prose import RecordHistory
 from bot.domain.whitepaper.editors_check.sources import Source, SourceIndex
+from bot.domain.whitepaper.editors_check.withheld_text import WithheldText
 from bot.domain.whitepaper.models import (
     ANALYSIS,
     SUMMARY,
@@ -65,6 +67,7 @@ _NOTE_TO_SELF = re.compile(
 class PaperProblem(Enum):
     """The kinds of problem, most important first."""
 
+    WITHHELD_TEXT = 0
     CONTACT_DETAILS = auto()
     WRAPPED_LINK = auto()
     OUTDATED_LINE = auto()
@@ -146,7 +149,8 @@ def check(
         *_check_titles(paper, history),
         *_check_countries(paper),
         *_check_obstacles(paper, snapshot),
-        *_check_edited_analysis(paper),
+        *_check_commentary(paper),
+        *(_check_withheld(paper, snapshot) if snapshot else ()),
     ]
     for box in paper.register:
         texts = printed_texts.of_practice(box)
@@ -177,30 +181,31 @@ def check(
         purpose = GroupPurpose()
         findings += _check_printed(purpose, [paper.objectives], paper, sources)
         findings += _check_sentences(purpose, [paper.objectives], paper.language)
-    return tuple(sorted(findings, key=lambda finding: finding.problem.value))
+    findings.sort(key=lambda finding: finding.problem.value)
+    return tuple(_without_repeats(findings))
 
 
 def special_characters(paper: Document) -> tuple[EditorFinding, ...]:
     """Return the characters outside ASCII in each text, to compare with the fonts."""
-    texts: list[tuple[Subject | None, Iterable[str]]] = [
-        (None, [paper.title, paper.subtitle, paper.contact]),
-        (GroupPurpose(), [paper.objectives]),
-    ]
-    texts += ((box, printed_texts.of_practice(box).values()) for box in paper.register)
-    texts += (
-        (item, printed_texts.of_recommendation(item).values())
-        for item in paper.recommendations
-    )
-    texts += (
-        (section, [section.title, paper.written_text(section)])
-        for section in paper.sections
-    )
     findings = []
-    for subject, parts in texts:
+    for subject, parts in _texts(paper):
         if characters := "".join(_NOT_ASCII.findall("".join(parts))):
             problem = PaperProblem.SPECIAL_CHARACTERS
             findings.append(EditorFinding(problem, subject, characters))
     return tuple(findings)
+
+
+def _texts(paper: Document) -> Iterator[tuple[Subject | None, Iterable[str]]]:
+    """Yield what people have written in the paper, each with its subject."""
+    yield None, [paper.title, paper.subtitle, paper.contact]
+    yield GroupPurpose(), [paper.objectives]
+    for box in paper.register:
+        yield box, printed_texts.of_practice(box).values()
+    for item in paper.recommendations:
+        yield item, printed_texts.of_recommendation(item).values()
+    for section in paper.sections:
+        text = paper.written_text(section) if section.is_protected else ""
+        yield section, [section.title, text]
 
 
 def _check_paper(paper: Document) -> Iterator[EditorFinding]:
@@ -226,7 +231,7 @@ def _check_obstacles(
     """Report what keeps the paper from leading from difficulties to recommendations."""
     difficult = [box for box in paper.register if box.content.difficulties]
     unsorted = tuple(box.ref for box in difficult if not box.content.difficulty_kinds)
-    is_automatic = any(s.key == ANALYSIS and s.is_unwritten for s in paper.sections)
+    is_automatic = any(_commentaries(paper))
     if unsorted and is_automatic and len(difficult) > 1:
         yield EditorFinding(PaperProblem.NO_DIFFICULTY_KIND, refs=unsorted)
     evidence = [item.evidence for item in paper.recommendations]
@@ -240,17 +245,40 @@ def _check_obstacles(
         )
 
 
-def _check_edited_analysis(paper: Document) -> Iterator[EditorFinding]:
-    today = {
-        obstacle.kind: tuple(box.ref for box in obstacle.boxes)
-        for obstacle in obstacles.reported(paper.register)
-    }
-    problem = PaperProblem.OUTDATED_OBSTACLE
+def _commentaries(paper: Document) -> Iterator[tuple[Section, Commentary]]:
+    """Yield the analysis, unless the editors have replaced it."""
     for section in (each for each in paper.sections if each.key == ANALYSIS):
-        body = section.body or ""
-        for kind in live_analysis.outdated_kinds(body, paper.automatic_text, today):
+        text = paper.analysis_text(section.body or "")
+        if section.is_protected and commentary.is_commentary(text):
+            yield section, Commentary.parse(text)
+
+
+def _check_commentary(paper: Document) -> Iterator[EditorFinding]:
+    shared = {obstacle.kind for obstacle in obstacles.shared(paper.register)}
+    for section, own in _commentaries(paper):
+        for kind in sorted(own.obstacles.keys() - shared):
             label = DIFFICULTY_KINDS[kind].lower()
-            yield EditorFinding(problem, section, label, today[kind])
+            yield EditorFinding(PaperProblem.OUTDATED_OBSTACLE, section, label)
+
+
+def _check_withheld(paper: Document, snapshot: Snapshot) -> Iterator[EditorFinding]:
+    withheld = WithheldText(snapshot)
+    for subject, texts in _texts(paper):
+        for ref, sentence in withheld.found_in("\n".join(texts)):
+            yield EditorFinding(PaperProblem.WITHHELD_TEXT, subject, sentence, (ref,))
+
+
+def _without_repeats(findings: Sequence[EditorFinding]) -> Iterator[EditorFinding]:
+    """Omit the warnings about a practice whose words block publishing in that place."""
+    blocking = [
+        (finding.subject, finding.refs)
+        for finding in findings
+        if finding.problem is PaperProblem.WITHHELD_TEXT
+    ]
+    for finding in findings:
+        is_dropped = finding.problem is PaperProblem.DROPPED_RECORD
+        if not (is_dropped and (finding.subject, finding.refs) in blocking):
+            yield finding
 
 
 def _check_outdated_text(paper: Document) -> Iterator[EditorFinding]:

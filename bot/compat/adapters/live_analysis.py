@@ -7,9 +7,7 @@ import re
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 
-from bot.domain.common.sentences import split
-from bot.domain.practices.difficulties import DIFFICULTY_KINDS
-from bot.domain.whitepaper.automatic_text.analysis_syntax import (
+from bot.compat.adapters.analysis_syntax import (
     CITATIONS,
     COUNT,
     HEADING,
@@ -18,6 +16,8 @@ from bot.domain.whitepaper.automatic_text.analysis_syntax import (
     quotation_and_rest,
     title,
 )
+from bot.domain.common.sentences import split
+from bot.domain.practices.difficulties import DIFFICULTY_KINDS
 from bot.domain.whitepaper.automatic_text.live_text import checksum
 from bot.domain.whitepaper.numbering import references_in
 

@@ -7,9 +7,7 @@ would mix them up. Where subsections cannot be told apart, the editor chooses a 
 import re
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 
-from bot.domain.common.comparing.diff import changed_lines
-from bot.domain.common.comparing.merging import Merged, merge_texts
-from bot.domain.whitepaper.automatic_text.analysis_syntax import (
+from bot.compat.adapters.analysis_syntax import (
     CITATIONS,
     COUNT,
     HEADING,
@@ -17,6 +15,8 @@ from bot.domain.whitepaper.automatic_text.analysis_syntax import (
     quotation_and_rest,
     title,
 )
+from bot.domain.common.comparing.diff import changed_lines
+from bot.domain.common.comparing.merging import Merged, merge_texts
 
 # Brings a text's automatic parts up to date, but drops none of the lines given with it.
 _Refresh = Callable[[str, Iterable[str]], str]
