@@ -8,12 +8,14 @@ from bot.domain.common.comparing.diff import similarity
 from bot.domain.common.folding import letters_only
 from bot.domain.whitepaper.automatic_text import commentary, former_analysis
 from bot.domain.whitepaper.automatic_text.commentary import (
+    CONCLUSIONS,
     QUOTATIONS,
     TABLE,
     Commentary,
 )
 from bot.domain.whitepaper.automatic_text.live_text import line_checksums
 from bot.domain.whitepaper.automatic_text.quotations import Quotation
+from bot.domain.whitepaper.markup.markers import short_sha
 from bot.paper_import.sections import SectionText, with_references
 from templates.whitepaper.documents.analysis import TABLE_HEAD
 
@@ -48,7 +50,8 @@ class PrintedAnalysis:
         text = with_references(text)
         base = self._own_words(text.region.body)
         edited = self._own_words(text.edited)
-        base, edited, stored = aligned(base, edited, self._stored)
+        is_fresh = short_sha(self._stored) == text.region.sha
+        edited, base, stored = aligned(edited, base, base if is_fresh else self._stored)
         edited = edited if text.edited.strip() else ""
         region = replace(text.region, body=base)
         return replace(text, region=region, edited=edited, printed=stored)
@@ -120,5 +123,11 @@ class PrintedAnalysis:
 def aligned(*texts: str) -> list[str]:
     """Give versions the same headings, so that a merge keeps the obstacles apart."""
     parsed = {t: Commentary.parse(t) for t in texts if commentary.is_commentary(t)}
-    kinds = sorted({kind for each in parsed.values() for kind in each.obstacles})
+    kinds = [kind for each in parsed.values() for kind in each.obstacles]
+    # Without this empty heading, an addition to the last obstacle could pass another.
+    if len(parsed) == len(texts) and any(each.closing for each in parsed.values()):
+        for text, own in parsed.items():
+            if not own.closing.startswith(CONCLUSIONS):
+                closing = commentary.joined([CONCLUSIONS, own.closing])
+                parsed[text] = replace(own, closing=closing)
     return [parsed[text].text(kinds) if text in parsed else text for text in texts]

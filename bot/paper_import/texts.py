@@ -5,7 +5,6 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
 
-from bot.domain.common.comparing.merging import merge
 from bot.domain.group.clusters import Theme
 from bot.domain.practices.content import LABELS
 from bot.domain.whitepaper import Section, SectionMode
@@ -112,16 +111,17 @@ class TextPlanner:
         return analysis.as_commentary(text)
 
     def _correct_card(self, quotation: Quotation, words: str) -> None:
-        """Apply a quotation's correction as if it had been typed in its practice."""
+        """Apply a quotation's correction to its practice, unless that has its own."""
         card = self.versions.base.by_anchor.get(quotation.ref.lower())
         if card is None:
             return
         typed = next((p for p in self._passages if p.anchor == card.anchor), None)
         passage = typed or _passage(card.anchor, card, card.all_blocks, card.all_blocks)
-        start, label, rest = passage.before.partition(_DIFFICULTIES)
-        rest = rest.replace(quotation.words.rstrip("."), words.rstrip("."), 1)
-        after = merge(passage.before, passage.after, start + label + rest)
-        if after and after != passage.after:
+        start, label, rest = passage.after.partition(_DIFFICULTIES)
+        old = quotation.words.rstrip(".")
+        new = words.rstrip(".")
+        if old in rest and new not in rest:
+            after = start + label + rest.replace(old, new, 1)
             self._passages = [each for each in self._passages if each is not typed]
             self._passages.append(replace(passage, after=after))
 

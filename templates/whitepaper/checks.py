@@ -91,6 +91,9 @@ _TEXTS: Mapping[PaperProblem, str] = {
     PaperProblem.OUTDATED_OBSTACLE: (
         "{name} discusses {detail}, but fewer than two practices report that obstacle."
     ),
+    PaperProblem.QUOTATION_GONE: (
+        "{name} no longer quotes {records} under {detail}. Does your text still fit?"
+    ),
     PaperProblem.WRONG_COUNT: "{name} says {detail}.",
     PaperProblem.OUTDATED_LINE: (
         "{name} says “{sentence}”, but {sources} has since been reworded: “{original}”"

@@ -16,14 +16,14 @@ DIFFICULTY_KINDS = {
     "language": "Language",
 }
 _KEYWORDS = {
-    "funding": r"funding|financing|budget|\bgrants?\b",
+    "funding": r"funding|financing|money|budget|\bgrants?\b",
     "reimbursement": r"reimburs|tariff",
     "staff": r"staff|workforce|personnel|recruit",
     "training": r"\btraining|skills?\b",
     "regulation": r"legal\b|regulat|certification|\bliability|state.aid|\b(?:m|iv)dr\b",
     "data_protection": r"data protection|gdpr|privacy",
     "procurement": r"procurement|tender",
-    "interoperability": r"interoperab",
+    "interoperability": r"interoperab|interface|exchange data|data exchange",
     "language": r"language",
 }
 

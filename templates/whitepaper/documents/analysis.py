@@ -1,8 +1,8 @@
 """The generated analysis: the obstacles that practices share, in their own words."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 
-from bot.domain.practices.lists import on_one_line
 from bot.domain.whitepaper.automatic_text import commentary, obstacles
 from bot.domain.whitepaper.automatic_text.commentary import (
     QUOTATIONS,
@@ -11,7 +11,6 @@ from bot.domain.whitepaper.automatic_text.commentary import (
 )
 from bot.domain.whitepaper.automatic_text.live_text import MAIN_OBSTACLES
 from bot.domain.whitepaper.automatic_text.obstacles import Obstacle
-from bot.domain.whitepaper.automatic_text.quotations import Quotation
 from bot.domain.whitepaper.document import CaseBox, Document
 from bot.domain.whitepaper.models import Section
 from templates.common import words as wording
@@ -35,13 +34,10 @@ def printed(paper: Document, text: str) -> str:
     own = Commentary.parse(text)
     shared = obstacles.shared(paper.register)
     kinds = dict.fromkeys([*(each.kind for each in shared), *own.obstacles])
-    quoted = obstacles.quoted(
-        [obstacles.of_kind(kind, paper.register) for kind in kinds],
-        excluded=[item.ref for item in map(Quotation.parse, text.split("\n")) if item],
-    )
+    quoted = obstacles.quoted(shared, text)
     parts = [commentary.filled(own.opening, TABLE, _table(shared, paper))]
     for kind in kinds:
-        items = "\n".join(map(_quotation, quoted[kind]))
+        items = "\n".join(_quotation(box, kind) for box in quoted.get(kind, ()))
         if body := commentary.filled(own.obstacles.get(kind, ""), QUOTATIONS, items):
             parts += [commentary.heading(kind), body]
     return commentary.joined([*parts, own.closing])
@@ -53,7 +49,10 @@ def form_text(paper: Document, section: Section) -> str:
     if not commentary.is_commentary(text):
         return text
     shared = obstacles.shared(paper.register)
-    return Commentary.parse(text).text(obstacle.kind for obstacle in shared)
+    own = Commentary.parse(text)
+    if shared and not own.closing:
+        own = replace(own, closing=commentary.CONCLUSIONS)
+    return own.text(obstacle.kind for obstacle in shared)
 
 
 def main_obstacles(paper: Document) -> str:
@@ -80,8 +79,8 @@ def attributed_quotation(box: CaseBox, text: str) -> str:
     return f"- *{title}* {source}: {quote}"
 
 
-def _quotation(box: CaseBox) -> str:
-    return attributed_quotation(box, on_one_line(box.content.difficulties))
+def _quotation(box: CaseBox, kind: str) -> str:
+    return attributed_quotation(box, obstacles.excerpt(box, kind))
 
 
 def _table(shared: Sequence[Obstacle], paper: Document) -> str:

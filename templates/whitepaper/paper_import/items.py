@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 
+from bot.domain.whitepaper.automatic_text.commentary import TABLE
 from bot.domain.whitepaper.paper_import.conflicts import MAX_IMPORTED_COMMENTS
 from bot.domain.whitepaper.paper_import.outline_changes import Aspect, OutlineChange
 from bot.domain.whitepaper.paper_import.record_fields import PURPOSE, FieldKey
@@ -106,7 +107,7 @@ def not_taken(plan: PaperImportPlan) -> Iterator[PreviewItem]:
 
 
 def _body_remark(body: BodyEdit) -> str:
-    if body.was_automatic:
+    if body.was_automatic and TABLE not in body.result:
         return (
             "This text was automatic. The wording that you've edited will no longer be "
             "updated, so check it before you publish."

@@ -8,7 +8,8 @@ import pytest
 
 from bot.domain.whitepaper.editors_check.checks import PaperProblem
 from bot.domain.whitepaper.markup.markers import with_bodies
-from bot.services.whitepaper import automatic_text, editions, sections
+from bot.domain.whitepaper.states import MergeOutcome
+from bot.services.whitepaper import automatic_text, editions, publishing, sections
 from templates.whitepaper.documents import drafts
 from templates.whitepaper.documents.analysis import form_text
 
@@ -49,6 +50,7 @@ def test_table_counts_the_shared_obstacles_and_no_practice_is_quoted_twice(paper
 
 def test_complaint_is_not_quoted_under_another_of_its_kinds(paper):
     paper.edit_in_slack(5, difficulties="")
+    paper.edit_in_slack(4, difficulties="We found no nurses.")
     assert "no nurses" in under(paper, "Staffing")
 
     paper.edit_in_slack(4, difficulties="Our budget was cut.")
@@ -175,7 +177,9 @@ def test_form_has_a_place_under_each_obstacle_and_lapsed_ones_are_reported(paper
     revision = stored.section.revision
     paper.do(sections.save, section_id=stored.id, base_revision=revision, body=text)
     assert not paper.body("analysis")
-    paper.write("analysis", f"{text}\nEmployers must act.")
+    paper.write(
+        "analysis", add_paragraph(text, "### Conclusions", "Employers must act.")
+    )
 
     withdraw(paper, 5)
 
@@ -241,3 +245,43 @@ def test_summary_and_analysis_agree_in_three_editions(paper):
 
     assert sizes == [2, 3, 2]
     assert "Nobody pays" not in text
+
+
+def test_only_the_sentences_about_an_obstacle_are_quoted(paper):
+    paper.edit_in_slack(6, difficulties="Language was hard. We had no money. It hurt.")
+
+    assert "P-6): “We had no money. It hurt.”" in under(paper, "Funding")
+
+
+def test_commentary_is_reported_when_a_quotation_beside_it_has_gone(paper):
+    def reported():
+        found = paper.do(publishing.status).findings
+        return [f.refs for f in found if f.problem is PaperProblem.QUOTATION_GONE]
+
+    paper.import_draft(add_paragraph(paper.draft(), "### Staffing", "That is soon."))
+    assert not reported()
+
+    withdraw(paper, 3)
+    draft = paper.draft()
+
+    assert reported() == [("P-3",)]
+    paper.import_draft(draft.replace("That is soon.", "Grants are short."))
+    assert not reported()
+
+
+def test_edit_to_a_fresh_draft_is_not_called_a_merge(paper):
+    paper.write("analysis", "[Table of obstacles]\n### Language\nHard.\n[Quotations]")
+
+    (edit,) = paper.import_draft(paper.draft().replace("Hard.", "Easy.")).plan.bodies
+
+    assert edit.fate is MergeOutcome.CHANGED
+
+
+def test_correction_in_the_card_wins_over_another_in_the_quotation(paper):
+    edited = paper.draft().replace("“Nobody pays", "“No one pays")
+    edited = edited.replace("after the grant.\n", "after the pilot.\n")
+
+    plan = paper.import_draft(edited, paper.chair).plan
+
+    assert paper.practice(6).content.difficulties == "Nobody pays after the pilot."
+    assert [edit.anchor for edit in plan.generated] == ["sec-analysis"]

@@ -13,6 +13,8 @@ from bot.domain.whitepaper.markup import syntax
 
 TABLE = "[Table of obstacles]"
 QUOTATIONS = "[Quotations]"
+# Offered in the form, or a closing paragraph would move with the last obstacle.
+CONCLUSIONS = "### Conclusions"
 KINDS = {label.lower(): kind for kind, label in DIFFICULTY_KINDS.items()}
 SUBSECTION = re.compile(r"(?m)^(?=### )")
 
@@ -36,10 +38,11 @@ class Commentary:
             if kind := kind_of(part):
                 body = part.partition("\n")[2]
                 obstacles[kind] = joined([obstacles.get(kind, ""), body])
-            else:
+            elif part.strip() != CONCLUSIONS:
                 (closing if is_closing else opening).append(part)
         for kind, body in obstacles.items():
-            obstacles[kind] = _with_only(QUOTATIONS, body) if written(body) else ""
+            placed = body if QUOTATIONS in body else joined([QUOTATIONS, body])
+            obstacles[kind] = _with_only(QUOTATIONS, placed) if written(body) else ""
         return cls(
             _with_only(TABLE, joined(opening)),
             {kind: body for kind, body in obstacles.items() if body},

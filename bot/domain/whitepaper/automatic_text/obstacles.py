@@ -3,7 +3,10 @@
 from collections.abc import Collection, Iterable, Sequence
 from typing import NamedTuple
 
+from bot.domain.common.sentences import split
 from bot.domain.practices.difficulties import DIFFICULTY_KINDS, suggested_kinds
+from bot.domain.practices.lists import on_one_line
+from bot.domain.whitepaper.automatic_text.quotations import quoted_refs
 from bot.domain.whitepaper.document import CaseBox
 
 _MAX_QUOTATIONS = 2
@@ -61,12 +64,10 @@ def unanswered(
     return [obstacle for obstacle in obstacles if obstacle.kind not in answered]
 
 
-def quoted(
-    obstacles: Sequence[Obstacle], *, excluded: Collection[str] = ()
-) -> dict[str, list[CaseBox]]:
-    """Choose the practices to quote under each kind, none of them twice."""
+def quoted(obstacles: Sequence[Obstacle], written: str) -> dict[str, list[CaseBox]]:
+    """Choose whom to quote by kind: none twice, nor any that ``written`` does."""
     chosen: dict[str, list[CaseBox]] = {obstacle.kind: [] for obstacle in obstacles}
-    taken = set(excluded)
+    taken = quoted_refs(written)
     # In turns and the rarest first, so that a common one leaves some for the others.
     for obstacle in [*reversed(obstacles)] * _MAX_QUOTATIONS:
         own = chosen[obstacle.kind]
@@ -84,10 +85,33 @@ def _quotable(obstacle: Obstacle) -> list[CaseBox]:
     clear = []
     unclear = []
     for box in (each for each in obstacle.boxes if each.content.difficulties):
-        labels = {DIFFICULTY_KINDS.get(kind) for kind in box.content.difficulty_kinds}
-        named = labels.intersection(suggested_kinds(box.content.difficulties))
-        if obstacle.label in named or len(labels) == 1:
+        named = _named_kinds(box, on_one_line(box.content.difficulties))
+        if obstacle.kind in named or len(box.content.difficulty_kinds) == 1:
             clear.append(box)
         elif not named:
             unclear.append(box)
     return clear or unclear
+
+
+def excerpt(box: CaseBox, kind: str) -> str:
+    """Return a difficulty without the sentences that turn to its other kinds."""
+    text = on_one_line(box.content.difficulties)
+    chosen = list[str]()
+    is_on_topic = True
+    for sentence in split(text):
+        if named := _named_kinds(box, sentence):
+            is_on_topic = kind in named
+        if is_on_topic:
+            chosen.append(sentence)
+        elif kind in _named_kinds(box, " ".join(chosen)):
+            break
+        else:
+            chosen.clear()
+    return " ".join(chosen) or text
+
+
+def _named_kinds(box: CaseBox, text: str) -> set[str]:
+    labels = suggested_kinds(text)
+    return {
+        k for k in box.content.difficulty_kinds if DIFFICULTY_KINDS.get(k) in labels
+    }

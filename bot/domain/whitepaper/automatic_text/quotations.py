@@ -32,6 +32,11 @@ class Quotation(NamedTuple):
         return cls(match["ref"], match["source"], rest[:end].strip(), remark.strip())
 
 
+def quoted_refs(text: str) -> set[str]:
+    """Return the practices that a text's list items quote."""
+    return {item.ref for item in map(Quotation.parse, text.split("\n")) if item}
+
+
 def _is_balanced(words: str) -> bool:
     """Whether every quotation within a quotation has ended."""
     opened = re.findall(r"(?<![^\s(])[“\"„«\u2018']", words)

@@ -17,6 +17,7 @@ from bot.domain.recommendations.rounds import OPEN
 from bot.domain.whitepaper import prose
 from bot.domain.whitepaper.automatic_text import commentary, obstacles
 from bot.domain.whitepaper.automatic_text.commentary import Commentary
+from bot.domain.whitepaper.automatic_text.quotations import quoted_refs
 from bot.domain.whitepaper.automatic_text.whats_new import WhatsNew
 from bot.domain.whitepaper.document import (
     CaseBox,
@@ -67,7 +68,7 @@ _NOTE_TO_SELF = re.compile(
 class PaperProblem(Enum):
     """The kinds of problem, most important first."""
 
-    WITHHELD_TEXT = 0
+    WITHHELD_TEXT = auto()
     CONTACT_DETAILS = auto()
     WRAPPED_LINK = auto()
     OUTDATED_LINE = auto()
@@ -88,6 +89,7 @@ class PaperProblem(Enum):
     NOT_PRINTED = auto()
     FIXED_NUMBER = auto()
     OUTDATED_OBSTACLE = auto()
+    QUOTATION_GONE = auto()
     WRONG_COUNT = auto()
     WRONG_COUNTRIES = auto()
     OUTDATED_PLAN = auto()
@@ -149,7 +151,7 @@ def check(
         *_check_titles(paper, history),
         *_check_countries(paper),
         *_check_obstacles(paper, snapshot),
-        *_check_commentary(paper),
+        *_check_commentary(paper, snapshot),
         *(_check_withheld(paper, snapshot) if snapshot else ()),
     ]
     for box in paper.register:
@@ -253,12 +255,21 @@ def _commentaries(paper: Document) -> Iterator[tuple[Section, Commentary]]:
             yield section, Commentary.parse(text)
 
 
-def _check_commentary(paper: Document) -> Iterator[EditorFinding]:
-    shared = {obstacle.kind for obstacle in obstacles.shared(paper.register)}
+def _check_commentary(
+    paper: Document, snapshot: Snapshot | None
+) -> Iterator[EditorFinding]:
+    """Report commentary that may refer to an obstacle or quotation that has gone."""
     for section, own in _commentaries(paper):
-        for kind in sorted(own.obstacles.keys() - shared):
+        today = obstacles.quoted(obstacles.shared(paper.register), own.text())
+        seen = former_records.analysis_as_seen(snapshot, section) if snapshot else ""
+        earlier = Commentary.parse(seen).obstacles
+        for kind, text in own.obstacles.items():
             label = DIFFICULTY_KINDS[kind].lower()
-            yield EditorFinding(PaperProblem.OUTDATED_OBSTACLE, section, label)
+            gone = quoted_refs(earlier.get(kind, "")) - quoted_refs(text)
+            if kind not in today:
+                yield EditorFinding(PaperProblem.OUTDATED_OBSTACLE, section, label)
+            elif refs := tuple(sorted(gone - {box.ref for box in today[kind]})):
+                yield EditorFinding(PaperProblem.QUOTATION_GONE, section, label, refs)
 
 
 def _check_withheld(paper: Document, snapshot: Snapshot) -> Iterator[EditorFinding]:

@@ -10,7 +10,9 @@ from dataclasses import replace
 from bot.domain.whitepaper.changes import parts
 from bot.domain.whitepaper.editors_check import claims, printed_texts
 from bot.domain.whitepaper.editors_check.sources import Source
-from bot.domain.whitepaper.models import Snapshot
+from bot.domain.whitepaper.markup.markers import Region, split_regions
+from bot.domain.whitepaper.models import Section, Snapshot
+from bot.domain.whitepaper.numbering import Numbering
 from bot.domain.whitepaper.selection import as_printed
 
 # Lines such as "**Related recommendations:** …" are not the record's own words.
@@ -61,3 +63,14 @@ def as_published(
             yield replace(source, demand=statement or _NUMBER.sub("", part.title))
         else:
             yield replace(source, texts=(claims.plain(_DETAILS.sub("", body)),))
+
+
+def analysis_as_seen(snapshot: Snapshot, section: Section) -> str:
+    """Return the analysis as it was printed when it was last edited or published."""
+    for edition in reversed(snapshot.editions):
+        for part in split_regions(edition.markdown):
+            if not isinstance(part, Region) or part.key != section.key:
+                continue
+            if edition.is_published or part.revision < section.revision:
+                return Numbering.of_edition(edition.markdown).restore(part.body)
+    return ""
