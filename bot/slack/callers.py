@@ -19,7 +19,7 @@ from bot.domain.group.models import Sig
 from bot.services.group import members
 from bot.services.group.callers import groups_in
 from bot.services.group.members import Caller, Origin, Profile, SlackAccount, presence
-from bot.slack import errors, lookups
+from bot.slack import errors, lookups, member_sync
 from bot.slack.deps import Deps
 from bot.slack.payloads import channel_of, group_of, user_of
 
@@ -74,6 +74,8 @@ def caller(args: Args, deps: Deps, *, sig_id: int | None = None) -> Caller:
         return known_caller(args, deps)
     origin = replace(origin_of(args), sig_id=sig_id or group_of(args.body))
     member = members.find(deps.db, origin)
+    if member is None and member_sync.recheck(deps, args.client, origin):
+        member = members.find(deps.db, origin)
     if member is None:
         member = members.reactivate(deps.db, deps.clock, origin)
     if member is None:
@@ -246,7 +248,7 @@ def profile_from(user: Mapping[str, Any], home: str) -> Profile:
         is_admin=any(
             user.get(flag) for flag in ("is_admin", "is_owner", "is_primary_owner")
         ),
-        is_guest=bool(user.get("is_restricted") or user.get("is_ultra_restricted")),
+        is_guest=lookups.is_guest(user),
         is_outside=bool(user.get("is_stranger")) or bool(team and team != home),
         is_bot=bool(user.get("is_bot")),
         zone=user.get("tz"),

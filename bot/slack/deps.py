@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from concurrent.futures import Executor
 from dataclasses import dataclass, field
+from datetime import datetime
 
 from bot.domain.common.clock import Clock
 from bot.domain.common.lineage import Lineage
@@ -27,7 +28,8 @@ class Deps:
     ``public_url`` is where browsers reach the bot, if anywhere. ``has_mail`` says
     whether it can send email. ``reviews`` is the number of reviewers a practice needs.
     ``custom`` holds the custom white paper templates. ``wake`` asks the outbox worker
-    to run now, without blocking.
+    to run now, without blocking. ``rechecked_at`` is when Slack was last asked about
+    each suspended user.
     """
 
     workspaces: Workspaces
@@ -45,6 +47,7 @@ class Deps:
     metrics: Metrics = field(default_factory=Metrics)
     names: NameCache = field(default_factory=NameCache)
     newcomer_drafts: NewcomerDrafts = field(default_factory=NewcomerDrafts)
+    rechecked_at: dict[str, datetime] = field(default_factory=dict)
 
     @property
     def has_links(self) -> bool:

@@ -61,9 +61,16 @@ class MentionResolver:
         return str(channel.get("name") or "") or None
 
 
-def account(client: WebClient, user_id: str) -> dict[str, Any]:
-    """Return an account, or nothing if Slack does not answer within a second."""
-    return _user(impatient(client), user_id)
+def account(
+    client: WebClient, user_id: str, *, seconds: int = _TIMEOUT_SECONDS
+) -> dict[str, Any]:
+    """Return an account, or nothing if Slack does not answer in time."""
+    return _user(impatient(client, seconds), user_id)
+
+
+def is_guest(user: Mapping[str, Any]) -> bool:
+    """Return whether an account is that of a Slack guest."""
+    return bool(user.get("is_restricted") or user.get("is_ultra_restricted"))
 
 
 def impatient(client: WebClient, seconds: int = _TIMEOUT_SECONDS) -> WebClient:

@@ -5,14 +5,14 @@ import threading
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
+from datetime import timedelta
 
 from slack_sdk import WebClient
 
 from bot.domain.group.models import Sig, SigState
 from bot.domain.group.presence import Presence, updated
-from bot.services.group.members import presence
+from bot.services.group.members import Origin, presence
 from bot.slack import errors, lookups
-from bot.slack.callers import profile_from
 from bot.slack.deps import Deps
 from storage.group import members as member_rows
 from storage.group import sigs as sig_rows
@@ -21,6 +21,8 @@ logger = logging.getLogger(__name__)
 
 # One comparison per group at a time, so that an older answer is not stored last.
 _LOCKS: defaultdict[int, threading.Lock] = defaultdict(threading.Lock)
+_RECHECK_LOCK = threading.Lock()
+_RECHECK_INTERVAL = timedelta(minutes=1)
 
 
 def compare_all(deps: Deps) -> bool:
@@ -63,10 +65,28 @@ def compare_one(
                 if each.user_id == user_id
             }
             if known:
-                account = account or lookups.account(client, user_id)
+                account = account or lookups.account(
+                    client, user_id, seconds=client.timeout
+                )
                 _compare(
                     deps, client, sig, known, {user_id: account} if account else {}
                 )
+
+
+def recheck(deps: Deps, client: WebClient, origin: Origin) -> bool:
+    """Compare a suspended sender, at most once a minute; return whether it was done."""
+    with deps.db.read() as session:
+        ids = member_rows.suspended_from(session, origin.home_team_id, origin.user_id)
+        suspended = sig_rows.all_sigs(session, ids) if ids else ()
+    groups = [sig for sig in suspended if sig.team_id == origin.team_id]
+    now = deps.clock()
+    with _RECHECK_LOCK:
+        last = deps.rechecked_at.get(origin.user_id)
+        if not groups or (last and now - last < _RECHECK_INTERVAL):
+            return False
+        deps.rechecked_at[origin.user_id] = now
+    compare_one(deps, client, groups, origin.user_id)
+    return True
 
 
 def _known(deps: Deps, sig: Sig) -> list[Presence]:
@@ -99,9 +119,7 @@ def _compare(
     for before, latest in known.items():
         is_guest = None
         if deactivated.get(before.user_id) is False:
-            is_guest = profile_from(
-                accounts[before.user_id], sig.team_id or ""
-            ).is_guest
+            is_guest = lookups.is_guest(accounts[before.user_id])
         after = updated(latest, channel, is_guest=is_guest)
         if after != before:
             presence.record_presence(

@@ -12,7 +12,7 @@ from bot.domain.group.members import NOT_IN_A_GROUP
 from bot.domain.group.models import Sig
 from bot.services import practices
 from bot.services.group import callers, members
-from bot.slack import lookups, modals
+from bot.slack import lookups, member_sync, modals
 from bot.slack.replies import in_same_modal, open_loading_view
 from bot.slack.router import AfterAck, Request, Router
 from bot.slack.scopes import ACTION_SHORTCUT, MEETING_SHORTCUT
@@ -99,6 +99,7 @@ def register(on: Router) -> None:
 
 def _on_shortcut(request: Request) -> None:
     callback_id = str(request.args.body["callback_id"])
+    member_sync.recheck(request.deps, request.args.client, request.origin)
     groups = callers.groups_for(request.deps.db, request.origin)
     if not groups:
         raise SetupNeededError(NOT_IN_A_GROUP)

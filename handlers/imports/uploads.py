@@ -18,7 +18,7 @@ from bot.memory import when_queued
 from bot.services import practices
 from bot.services.group import callers, members
 from bot.slack import files as slack_files
-from bot.slack import lookups
+from bot.slack import lookups, member_sync
 from bot.slack.callers import joinable_groups
 from bot.slack.durable_jobs.job import button_request
 from bot.slack.files import SharedFile
@@ -56,6 +56,7 @@ def receive(request: Request, message: Mapping[str, Any] | None = None) -> None:
     """Process the request's file or message, asking for the group if necessary."""
     if message is not None:
         request.args.body[MESSAGE] = message
+    member_sync.recheck(request.deps, request.args.client, request.origin)
     groups = callers.groups_for(request.deps.db, request.origin)
     caller = members.find(request.deps.db, request.origin) if len(groups) == 1 else None
     if caller is not None and caller.has_seen_notice:

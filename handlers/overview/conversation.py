@@ -33,6 +33,7 @@ from bot.services.group.unit_of_work import UseCase
 from bot.services.meetings import queries as meeting_queries
 from bot.services.overview import home
 from bot.services.polls import commands as poll_commands
+from bot.slack import member_sync
 from bot.slack.callers import profile_of
 from bot.slack.router import Request, Router
 from handlers.group.buttons import useful_buttons
@@ -156,6 +157,7 @@ def answer_bare(command: str, request: Request, _: str) -> None:
 
 
 def _find_group_and_answer(request: Request, words: str) -> None:
+    member_sync.recheck(request.deps, request.args.client, request.origin)
     groups = callers.groups_for(request.deps.db, request.origin)
     if len(groups) > 1:
         request.reply(conversation.group_question(groups, words))

@@ -312,3 +312,49 @@ def test_deactivated_chair_is_unlisted_until_their_return(slack, db, has_event):
         slack.person("UCHAIR").command("/sig", "members", channel=direct)
 
     told(slack, "UMEMBER", "<@UCHAIR> is now")
+
+
+@pytest.fixture
+def leaver(slack, db):
+    person = slack.person("UMEMBER")
+    person.leave(CHANNEL)
+    told(slack, "UCHAIR", "no longer in the channel")
+    return person
+
+
+def test_return_is_noticed_although_slack_is_slow(slack, db, leaver):
+    slack.faults.latency(1.2, method="users.info")
+
+    leaver.join(CHANNEL)
+
+    slack.wait_until(lambda: find(db, "UMEMBER"))
+
+
+@pytest.mark.parametrize("way", ["command", "message", "file"])
+def test_request_makes_up_for_a_missed_return(slack, db, leaver, way):
+    slack.workspace.channels[CHANNEL].members.append("UMEMBER")
+    direct = slack.workspace.direct_channel("UMEMBER").id
+
+    if way == "command":
+        leaver.command("/sig", "members", channel=CHANNEL)
+    elif way == "message":
+        leaver.say(direct, "who is in the group?")
+    else:
+        leaver.upload(direct, "notes.txt", b"Present: Anna\n\nDecision: Buy a van")
+
+    told(slack, "UMEMBER", "notes_forward" if way == "file" else "<@UCHAIR>")
+    assert find(db, "UMEMBER")
+
+
+def test_absence_is_checked_at_most_once_a_minute(slack, db, clock, leaver):
+    direct = slack.workspace.direct_channel("UMEMBER").id
+    leaver.command("/sig", "members", channel=direct)
+    told(slack, "UMEMBER", "you need to be in its channel")
+    slack.workspace.channels[CHANNEL].members.append("UMEMBER")
+
+    clock.advance(seconds=59)
+    run_command(slack, leaver, "/sig", "members", "you need to be in its channel")
+    assert find(db, "UMEMBER") is None
+
+    clock.advance(seconds=1)
+    run_command(slack, leaver, "/sig", "members", "<@UCHAIR>")

@@ -258,7 +258,8 @@ def _membership(
     if member_rows.is_suspended(session, sig.id, person.id):
         raise NotAllowedError(
             f"To use {sig.name} again, you need to be in its channel with a full "
-            "Slack account. Please ask its chair."
+            "Slack account. Please ask its chair. If you've just been added, try "
+            "again in a minute."
         )
     if member_rows.was_removed(session, sig.id, person.id):
         message = (
