@@ -146,8 +146,14 @@ def _submit_file(request: Request) -> AfterAck:
 def _read_upload(request: Request, file_id: str) -> None:
     """Download the file, outside Slack's time limit for a modal submission."""
     file = slack_files.fetch(request.args.client, file_id)
-    reason = request.text("reason") or f"Uploaded from {file.name}"
     text = tidy_body(unwrap_links(run(decode_unambiguous, file.data, _SAVE_AS)))
+    text, name = request.read(
+        typed_text.without_erased,
+        text=text,
+        file_name=file.name,
+        names=slack_names(request),
+    )
+    reason = request.text("reason") or f"Uploaded from {name}"
     record = _edited_record(request)
     has_lists = not lists.is_rewritten(text)
     if newer := _keep_text(request, record, text, reason, has_lists=has_lists):

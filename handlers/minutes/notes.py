@@ -15,7 +15,6 @@ from bot.domain.common.files.documents import Document
 from bot.domain.common.pasting import slack_input
 from bot.domain.common.permissions import Permission
 from bot.domain.common.rich_text.blocks import from_slack, to_plain_text
-from bot.domain.common.text import MENTION
 from bot.domain.meetings import Meeting
 from bot.domain.minutes.drafts import NotesDraft, NotesPreview
 from bot.domain.minutes.imports import merge_attendance
@@ -89,7 +88,7 @@ def receive(
     from the file.
     """
     draft = _read(request, text, file_name, held)
-    show(request, replace(draft, omissions=omissions))
+    show(request, replace(draft, omissions=draft.omissions + omissions))
 
 
 def offer_changes(request: Request, number: int) -> None:
@@ -178,12 +177,14 @@ def read_thread(request: Request, number: int, names: SlackNames | None = None) 
         logger.warning("Could not read a meeting's thread: %s", type(error).__name__)
         request.reply(notes.THREAD_UNREAD)
         return 0
-    if names is None and any(MENTION.search(r.text) for r in replies):
-        names = slack_names(request)
-    decoded = [replace(r, text=plain_text(r.text, names or {})) for r in replies]
     if not replies:
         return 0
-    return request.save(threads.save_replies, number=number, replies=decoded)
+    if names is None:
+        names = slack_names(request)
+    decoded = [replace(r, text=plain_text(r.text, names)) for r in replies]
+    return request.save(
+        threads.save_replies, number=number, replies=decoded, names=names
+    )
 
 
 def _replies(request: Request, thread: MeetingThread) -> Iterator[ThreadReply]:
@@ -293,7 +294,7 @@ def _read_again(
 ) -> NotesPreview:
     """Replace a draft by one for another meeting, or of another part."""
     new = _read(request, old.document or old.text, old.file_name, held, part)
-    new = replace(new, omissions=old.omissions)
+    new = replace(new, omissions=tuple(dict.fromkeys(new.omissions + old.omissions)))
     if old.read_attendance and new.text == old.text and not old.must_choose:
         edited = merge_attendance(
             new.attendance, old=old.read_attendance, new=old.attendance

@@ -100,7 +100,9 @@ def preview(view: NotesPreview, *, at: int = 0) -> Post:
         not_carried_over(draft.correction),
         differences(draft.changes),
     )
-    pages = preview_list.pages_of(view, sum(map(len, (meeting, warnings, *quotes))))
+    recipients = preview_list.recipients(view)
+    texts = meeting, warnings, recipients, *quotes
+    pages = preview_list.pages_of(view, sum(map(len, texts)))
     page = next((each for each in pages if at < each.stop), pages[-1])
     return Post.of(
         _head(draft),
@@ -113,6 +115,7 @@ def preview(view: NotesPreview, *, at: int = 0) -> Post:
         preview_list.changes(view, page),
         note(" ".join(_remarks(view, page)).strip()),
         preview_list.item_controls(view, page),
+        None if page.start else (recipients, *preview_list.guest_boxes(view)),
         _buttons(view, page),
     )
 

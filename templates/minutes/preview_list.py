@@ -8,6 +8,7 @@ from slack_sdk.models.blocks import ActionsBlock
 
 from bot.domain.minutes.drafts import (
     FIRST_APPROVAL,
+    FIRST_GUEST,
     FIRST_SUGGESTION,
     NotesItem,
     NotesItemKind,
@@ -31,6 +32,7 @@ _LENGTH_OF_CHECKBOX = 520
 _LENGTH_OF_OPTION = 125
 _MAX_ROWS = 3
 _MAX_APPROVALS = 10
+_MAX_GUESTS = 5
 _MAX_TITLE = 100
 _MAX_REFS = 450
 _MAY_NOT_APPROVE = "Only the chair and the secretariat can record this approval."
@@ -40,10 +42,10 @@ def pages_of(view: NotesPreview, other_text: int) -> list[range]:
     """Return the items' indexes by page, given the length of the rest of a message."""
     draft = view.draft
     rows = min(len(draft.open_rows), _MAX_ROWS) + len(view.suggestions[:_MAX_ROWS])
-    approvals = len(draft.approvals[:_MAX_APPROVALS])
+    boxes = len(draft.approvals[:_MAX_APPROVALS]) + len(_offered_guests(view))
     length = other_text + rows * _LENGTH_OF_QUESTION
-    length += approvals * (_LENGTH_OF_CHECKBOX + _MAX_TITLE)
-    controls = rows + approvals
+    length += boxes * (_LENGTH_OF_CHECKBOX + _MAX_TITLE)
+    controls = rows + boxes
     starts = [0]
     for index, item in enumerate(draft.items):
         has_control = item.is_asked or _has_checkbox(view, item)
@@ -179,6 +181,57 @@ def _suggestions(view: NotesPreview) -> Iterator[Content]:
         box = tick("Resolve it and tell its author", is_on=resolves[each.id])
         name = block_id(view, FIRST_SUGGESTION + each.id, "suggestion")
         yield section(suggestion_line(each), box, block_id=name)
+
+
+def recipients(view: NotesPreview) -> str:
+    """Say who will get the minutes, if anyone takes part by email."""
+    if not (_will_post(view) and (view.email_members or view.email_guests)):
+        return ""
+    text = "The minutes will be posted in the channel"
+    if members := [mrkdwn(each.display_name) for each in view.email_members]:
+        text += f" and emailed to {truncate(series(members), _MAX_REFS)}"
+    text += "."
+    offered = len(_offered_guests(view))
+    if offered:
+        text += " Guests on email get this version only if you tick them."
+    if rest := len(view.email_guests) - offered:
+        guests = count(rest, "other guest" if offered else "guest")
+        text += f" {guests} on email won't get it."
+    return text
+
+
+def guest_boxes(view: NotesPreview) -> Iterator[Content]:
+    """Yield a checkbox for each guest who can be sent the minutes."""
+    for key in _offered_guests(view):
+        guest = view.email_guests[key]
+        state = "present" if _was_present(view, key) else "not listed as present"
+        text = f"{truncate(mrkdwn(guest.display_name), _MAX_TITLE)} (guest, {state})"
+        box = tick("Email the minutes", is_on=view.draft.guests.get(guest.id, False))
+        name = block_id(view, FIRST_GUEST + guest.id, "guest")
+        yield section(text, box, block_id=name)
+
+
+def _offered_guests(view: NotesPreview) -> list[str]:
+    """Return the guests' keys, starting with those who are ticked or were present."""
+
+    def rank(key: str) -> tuple[bool, bool]:
+        is_ticked = view.draft.guests.get(view.email_guests[key].id)
+        return not is_ticked, not _was_present(view, key)
+
+    if not (view.may_approve and _will_post(view)):
+        return []
+    return sorted(view.email_guests, key=rank)[:_MAX_GUESTS]
+
+
+def _will_post(view: NotesPreview) -> bool:
+    return not (view.is_locked or view.draft.stays_draft(view.meeting))
+
+
+def _was_present(view: NotesPreview, key: str) -> bool:
+    draft = view.draft
+    if view.meeting and draft.is_edit and not draft.has_edited_attendance:
+        return key in view.meeting.attendance.external_present
+    return key in draft.attendance.external_present
 
 
 def item_controls(view: NotesPreview, page: range) -> Content:

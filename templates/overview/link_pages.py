@@ -98,8 +98,8 @@ def contact_warning(contacts: Mapping[str, Sequence[str]]) -> str:
 def opt_in(notice: Sequence[str]) -> WebPage:
     """Return the email opt-in page."""
     text = (
-        "You'll receive invitations, polls, surveys and votes for your cluster, news "
-        "about your contributions and a weekly digest."
+        "You'll receive invitations, minutes, polls, surveys and votes for your "
+        "cluster, news about your contributions and a weekly digest."
     )
     buttons = {SEND: "Yes, subscribe", NOTHING: "No, delete my address"}
     return WebPage("Take part by email?", [text], buttons, below=notice)
@@ -109,7 +109,8 @@ def guest_opt_in(notice: Sequence[str]) -> WebPage:
     """Return the opt-in page for a guest, who gets invitations in any case."""
     text = (
         "While you're a guest, you'll receive each newly published edition, news about "
-        "your action items and a weekly digest."
+        "your action items and a weekly digest. You'll get a meeting's minutes only "
+        "if the chair chooses to send them to you."
     )
     buttons = {SEND: "Yes, subscribe"}
     return WebPage("Get the white paper by email?", [text], buttons, below=notice)
@@ -124,9 +125,13 @@ def settings(
         "renew": "Replace my links with new ones",
         "data": "Send me a link to my data",
     }
+    lines = []
     if not has_agreed:
         buttons[SEND] = "Send me the weekly digest and the published paper too"
-    lines = []
+        lines.append(
+            "A subscription also covers news about your action items, and any minutes "
+            "that the chair sends you."
+        )
     if not is_in_slack:
         buttons[NOTHING] = "Unsubscribe and leave the group"
         lines.append(_LEAVING)

@@ -210,6 +210,9 @@ RULES: Table = {
             ),
         ),
     ),
+    "minutes.notes.typed_text.without_erased": (
+        requires(WRITE, arguments=given(text="New", file_name="a.md", names={})),
+    ),
     "minutes.notes.typed_text.get_unsaved": (
         requires(WRITE, arguments=by_number("circulated_meeting")),
     ),

@@ -5,6 +5,7 @@ from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
 
 from bot.domain.actions import ActionStatus
+from bot.domain.group.models import Person
 from bot.domain.meetings import Attendance, Decision, Meeting, MinutesStatus
 from bot.domain.minutes.answers import Answers, Question, UnclearRow
 from bot.domain.minutes.approvals import Approval, states_adoption
@@ -22,6 +23,7 @@ ITEM_FIELDS = ("text", "owners", "due")
 FIRST_APPROVAL = 10_000
 FIRST_ROW = 20_000
 FIRST_SUGGESTION = 30_000
+FIRST_GUEST = 100_000_000
 NEW_RECORD = "new"
 LEFT_OUT = "none"
 OWNER_NOTE = "Owner in the notes: "
@@ -338,7 +340,8 @@ class NotesDraft:
     meeting's own minutes, which can't be saved as notes. If there is a
     ``correction``, the items come from its text. ``changes`` are the differences from
     the minutes in force, and ``resolves`` says which suggestions they answer, by id.
-    ``untouched`` counts the rows of a template that say nothing.
+    ``untouched`` counts the rows of a template that say nothing. ``guests`` says who
+    has been ticked to get this version by email, by person id.
     """
 
     token: str
@@ -378,6 +381,7 @@ class NotesDraft:
     unclear: tuple[UnclearRow, ...] = ()
     answers: Answers = field(default_factory=dict)
     untouched: int = 0
+    guests: Mapping[int, bool] = field(default_factory=dict)
 
     @property
     def open_rows(self) -> dict[int, UnclearRow]:
@@ -417,6 +421,11 @@ class NotesDraft:
         approvals = (each.selected for each in self.approvals)
         return any(items) or any(approvals) or self.has_edited_attendance
 
+    def stays_draft(self, meeting: Meeting | None) -> bool:
+        """Whether saving it leaves a meeting's minutes unposted."""
+        is_posted = meeting and meeting.minutes_status is MinutesStatus.CIRCULATED
+        return not is_posted and (self.is_attendance_only or self.is_edit)
+
     def states(self, approval: Approval) -> bool:
         """Whether a ticked decision says that this recommendation is adopted."""
         return not (approval.is_minutes or approval.is_reversal) and any(
@@ -439,8 +448,13 @@ class NotesDraft:
             answer_id: ticks.get(FIRST_SUGGESTION + answer_id, is_ticked)
             for answer_id, is_ticked in self.resolves.items()
         }
+        guests = {at - FIRST_GUEST: ticks[at] for at in ticks if at > FIRST_GUEST}
         return replace(
-            self, items=tuple(items), approvals=tuple(approvals), resolves=resolves
+            self,
+            items=tuple(items),
+            approvals=tuple(approvals),
+            resolves=resolves,
+            guests={**self.guests, **guests},
         )
 
     def with_item(self, index: int, item: NotesItem) -> "NotesDraft":
@@ -457,7 +471,8 @@ class NotesPreview:
     are the keys of the active ones; ``meetings`` are those that can have notes.
     ``next_meeting`` is the day on which undated actions are due. ``has_edits`` means
     that the text of the minutes was edited after the last notes, and
-    ``has_withdrawn_edits`` that withdrawn minutes had been.
+    ``has_withdrawn_edits`` that withdrawn minutes had been. Posted minutes go to
+    ``email_members``; ``email_guests``, by key, can be ticked.
     """
 
     sig_id: int
@@ -475,6 +490,8 @@ class NotesPreview:
     may_approve: bool = True
     has_withdrawn_edits: bool = False
     suggestions: tuple[MinutesFeedback, ...] = ()
+    email_members: tuple[Person, ...] = ()
+    email_guests: Mapping[str, Person] = field(default_factory=dict)
 
     @property
     def is_locked(self) -> bool:

@@ -1,9 +1,11 @@
-"""Send minutes to the channel, with their PDF, and to the members on email."""
+"""Send minutes to the channel, with their PDF, and to people on email."""
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from dataclasses import replace
+from itertools import product
 
 from bot.domain.common.outbox import FILE, MessageKind, MessageState, OutboxMessage
+from bot.domain.common.permissions import Role
 from bot.domain.group.models import Person
 from bot.domain.meetings import Meeting
 from bot.domain.minutes import MinutesSource
@@ -13,19 +15,41 @@ from storage.common import outbox
 from storage.group import members as member_rows
 
 _PDF = "pdf"
+_TO_MEMBER = "to{}"
+_TO_GUEST = "guest{}"
 _ON_ITS_WAY = {MessageState.CLAIMED, MessageState.SENT}
 
 
 def post(work: UnitOfWork, meeting: Meeting, revision: int) -> None:
-    """Enqueue one version's post, file and emails. Idempotent."""
+    """Enqueue one version's post, file and members' emails. Idempotent."""
     key = _key(meeting, revision)
     work.post_announcement(MessageKind.MINUTES_CIRCULATED, meeting.id, key=key)
     _enqueue_file(
         work, MessageKind.MINUTES_FILE, meeting, _key(meeting, revision, _PDF), key
     )
-    for person in email_readers(work, meeting):
-        own = _key(meeting, revision, f"to{person.id}")
+    members, _ = members_and_guests(work, meeting.number)
+    for person in members:
+        own = _key(meeting, revision, _TO_MEMBER.format(person.id))
         work.notify_user(person, MessageKind.MINUTES_EMAIL, meeting.id, key=own)
+
+
+def send_to_guests(
+    work: UnitOfWork, record: MinutesSource, person_ids: Collection[int]
+) -> None:
+    """Email the latest version to some guests, if it has been posted. Idempotent."""
+    meeting = record.meeting
+    if not outbox.by_key(work.session, _key(meeting, record.revision)):
+        return
+    _, guests = members_and_guests(work, meeting.number)
+    for person in guests:
+        if person.id in person_ids:
+            own = _key(meeting, record.revision, _TO_GUEST.format(person.id))
+            work.notify_user(person, MessageKind.MINUTES_EMAIL, meeting.id, key=own)
+
+
+def is_for_guest(key: CirculatedKey, guests: Iterable[Person]) -> bool:
+    """Return whether an email is one that was ticked for one of these guests."""
+    return key.state in {_TO_GUEST.format(person.id) for person in guests}
 
 
 def as_posted(work: UnitOfWork, record: MinutesSource) -> MinutesSource:
@@ -54,20 +78,30 @@ def recall(work: UnitOfWork, meeting: Meeting, revisions: Iterable[int]) -> set[
         if _has_left(work, upload):
             kind = MessageKind.MINUTES_FILE_REMOVAL
             _enqueue_file(work, kind, meeting, f"{upload}.removed", upload)
-        for person in readers:
-            if _has_left(work, _key(meeting, revision, f"to{person.id}")):
+        for person, part in product(readers, (_TO_MEMBER, _TO_GUEST)):
+            if _has_left(work, _key(meeting, revision, part.format(person.id))):
                 emailed.add(person.id)
     return emailed
 
 
 def email_readers(work: UnitOfWork, meeting: Meeting) -> list[Person]:
     """Return the people who take part only by email and are invited to a meeting."""
-    readers = []
+    members, guests = members_and_guests(work, meeting.number)
+    return members + guests
+
+
+def members_and_guests(
+    work: UnitOfWork, number: int
+) -> tuple[list[Person], list[Person]]:
+    """Return the members on email, and the guests on email invited to a meeting."""
+    members: list[Person] = []
+    guests: list[Person] = []
     for member in work.email_members():
         actor = member_rows.actor(work.session, work.sig.id, member.person.id)
-        if actor and actor.may_attend(meeting.number):
+        if actor and actor.may_attend(number):
+            readers = guests if actor.role is Role.EXTERNAL else members
             readers.append(member.person)
-    return readers
+    return members, guests
 
 
 @message_loader

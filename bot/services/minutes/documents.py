@@ -64,15 +64,17 @@ def load_posted(
 ) -> tuple[MinutesSource, GroupDesign] | None:
     """Load posted minutes for their file or email, unless they have been withdrawn."""
     record = live.load_record(work, meeting)
-    revision = CirculatedKey.parse(message.key).revision
+    key = CirculatedKey.parse(message.key)
+    revision = key.revision
     if any(v.revision == revision and v.is_withdrawn for v in record.versions):
         return None
     if message.recipient.startswith(f"{MAIL}:"):
-        readers = circulation.email_readers(work, meeting)
-        if message.recipient not in {person.recipient for person in readers}:
+        members, guests = circulation.members_and_guests(work, meeting.number)
+        is_for_guest = circulation.is_for_guest(key, guests)
+        if not (is_for_guest or message.recipient in {m.recipient for m in members}):
             return None
         if circulation.as_posted(work, record).revision > revision:
-            return None  # they will get that version instead
+            return None  # it has been replaced
     if revision != record.revision:
         versions = (each for each in record.versions if each.revision <= revision)
         record = replace(record, versions=tuple(versions), approval=None)

@@ -107,9 +107,11 @@ def load_correction(
     if key is None:
         return None
     withdrawal = _describe(work, meeting, key.revision)
-    readers = (each.id for each in circulation.email_readers(work, meeting))
-    if key.person_id is None or key.person_id in readers:
+    members, guests = circulation.members_and_guests(work, meeting.number)
+    if key.person_id is None or key.person_id in {each.id for each in members}:
         return withdrawal
+    if key.person_id in {each.id for each in guests}:
+        withdrawal = replace(withdrawal, reason="", approvals=())
     own = tuple(
         view
         for view in withdrawal.actions

@@ -1,15 +1,19 @@
 """Short checksums that confirm an erased name, but from which it cannot be read."""
 
-from collections.abc import Iterable, Sequence
+import re
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import Self
 
-from bot.domain.common.personal_data.person_names import name_letters
+from bot.domain.common.personal_data.person_names import PARTICLES, name_letters
 from bot.domain.common.text import digest
 
 # One name in 4,096 fits by chance. A longer fingerprint, or further ones for a name's
 # short forms or address, would single it out of a large directory.
 _HEX_DIGITS = 3
+_WORD = re.compile(r"[A-Z]\.(?= )|[^\W\d_]++(?:[-'\u2019][^\W\d_]{2,}+)*")
+_GAP = re.compile(r",?[^\S\n\t]{1,2}")
+_MAX_WORDS = 4
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -45,8 +49,34 @@ class NameFingerprints:
         """Whether a name has the fingerprint of an erased one."""
         return bool(name and self.values) and self._of(name) in self.values
 
+    def names_in(self, text: str) -> list[str]:
+        """Return the words of a text that are written like a full name, and fit."""
+        return [
+            name for name in dict.fromkeys(_possible_names(text)) if self.fits(name)
+        ]
+
     def _of(self, name: str) -> str:
         return self._hash(name_letters(name))
 
     def _hash(self, text: str) -> str:
         return digest(f"{self.salt}:{text}")[:_HEX_DIGITS]
+
+
+def _possible_names(text: str) -> Iterator[str]:
+    """Yield runs of capitalised words, and pairs as in an address or a file name."""
+    run: list[re.Match[str]] = []
+    for word in _WORD.finditer(text):
+        gap = text[run[-1].end() : word.start()] if run else ""
+        if gap in {"_", "."}:
+            yield f"{run[-1][0]} {word[0]}".title()
+        if not _GAP.fullmatch(gap):
+            run = []
+        for first in reversed(run) if word[0][0].isupper() else ():
+            name = text[first.start() : word.end()]
+            if "," in name and first is not run[-1]:
+                break  # a list of people
+            if name[0].isupper():
+                yield name
+            elif first[0] not in PARTICLES:
+                break
+        run = [*run, word][1 - _MAX_WORDS :]

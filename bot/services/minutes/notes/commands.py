@@ -22,7 +22,7 @@ from bot.services.group import owners
 from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import UserUnitOfWork, command
 from bot.services.meetings.lookup import get_by_number
-from bot.services.minutes import approvals, live, statements
+from bot.services.minutes import approvals, circulation, live, statements
 from bot.services.minutes import commands as minutes_commands
 from bot.services.minutes.notes import drafts, parser, records, resends, revisions
 from bot.services.minutes.notes import items as note_items
@@ -96,6 +96,7 @@ def save(
     stored = live.load_record(work, live.get_meeting(work, number))
     if stored.revision != record.revision:
         statement_rows.save(work.session, work.sig.id, saved.repeated)
+    _send_to_guests(work, draft, stored)
     if published.is_posted:
         drafts.keep_for_undo(work, draft, stored)
     return _result(work, draft, stored, published, saved=saved, decided=decided)
@@ -123,6 +124,14 @@ def _result(
         approvals=(*decided, *_overlooked(draft)),
         **saved.counts,
     )
+
+
+def _send_to_guests(
+    work: UserUnitOfWork, draft: NotesDraft, record: MinutesSource
+) -> None:
+    ticked = [*filter(draft.guests.get, draft.guests)]
+    if ticked and work.may(Permission.APPROVE_MINUTES):
+        circulation.send_to_guests(work, record, ticked)
 
 
 def _remember_names(work: UserUnitOfWork, draft: NotesDraft, names: SlackNames) -> None:

@@ -40,7 +40,7 @@ from bot.services.group.unit_of_work import (
     query,
 )
 from bot.services.meetings import reminders as meeting_reminders
-from bot.services.minutes import approvals, statements
+from bot.services.minutes import approvals, circulation, statements
 from bot.services.minutes.notes import items as note_items
 from bot.services.minutes.notes import parser, resends, revisions, typed_text
 from bot.services.minutes.notes.revisions import Compose
@@ -72,14 +72,16 @@ def parse(
 
     Without ``compose``, any edits to the minutes are only taken over when it is saved.
     """
-    draft = parser.read(work, text, names=names, held=held, part=part)
+    draft = parser.read(
+        work, text, names=names, held=held, part=part, file_name=file_name
+    )
     if compose:
         draft = resends.with_correction(work, draft, names, compose)
     offers = (
         replace(each, obstacle=each.obstacle or revisions.obstacle(work, each, names))
         for each in draft.approvals
     )
-    return replace(draft, file_name=file_name, approvals=tuple(offers))
+    return replace(draft, approvals=tuple(offers))
 
 
 @command(Permission.READ_MINUTES)
@@ -397,8 +399,11 @@ def preview_of(work: UnitOfWork, draft: NotesDraft) -> NotesPreview:
     feedback: Sequence[MinutesFeedback] = ()
     if meeting and draft.resolves:
         feedback = minutes_rows.list_feedback(work.session, meeting.id)
+    members, guests = circulation.members_and_guests(work, draft.meeting or 0)
     return NotesPreview(
         sig_id=work.sig.id,
+        email_members=tuple(members),
+        email_guests={directory.people[guest.id]: guest for guest in guests},
         suggestions=tuple(each for each in feedback if each.id in draft.resolves),
         has_edits=edits.edited_text(versions) is not None,
         has_withdrawn_edits=edits.has_withdrawn_edits(versions),
@@ -435,7 +440,7 @@ def preview_file(
     """
     if held is not None and not parser.find_meeting(parser.past_meetings(work), held):
         raise NotFoundError(f"M-{held} does not exist or has not taken place yet.")
-    draft = replace(parser.read(work, text, names=names, held=held), file_name=name)
+    draft = parser.read(work, text, names=names, held=held, file_name=name)
     if compose:
         draft = resends.with_correction(work, draft, names, compose)
     result = preview_of(work, draft)

@@ -1,16 +1,15 @@
 """Parse a text into a draft: its meeting, attendance, decisions and actions."""
 
-import html
 import uuid
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
-from datetime import date
+from datetime import UTC, date, datetime, time, timedelta
 from functools import partial
 from itertools import compress
 
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.permissions import Role
-from bot.domain.common.personal_data.privacy import REDACTED, PersonIdentifiers
+from bot.domain.common.personal_data.privacy import REDACTED
 from bot.domain.common.text import clean_with_tabs
 from bot.domain.group.owners import OwnerIndex
 from bot.domain.meetings import Attendance, Meeting, MinutesStatus
@@ -36,18 +35,22 @@ from bot.domain.minutes.notes import (
     parse_notes,
 )
 from bot.domain.minutes.notes.parts import split_meetings
-from bot.domain.minutes.notes.template.places import introduction, is_printed
+from bot.domain.minutes.notes.template.places import (
+    introduction,
+    is_printed,
+    prepared_at,
+)
 from bot.domain.minutes.resending import unless_edited
 from bot.domain.minutes.text import join
 from bot.domain.minutes.wordings import WITHDRAWAL_MARK
-from bot.paper_import.erased_names import find_erased
 from bot.sandbox import run
 from bot.services.group import owners
 from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import UnitOfWork
 from bot.services.minutes.live import load_record
+from bot.services.minutes.notes import erased
 from bot.services.minutes.notes import items as note_items
-from storage.group import fingerprints
+from storage.common import audit
 from storage.meetings import records as meeting_rows
 from storage.minutes import records as minutes_rows
 
@@ -56,6 +59,12 @@ _TOO_LONG = (
     "These notes are longer than my limit of about 150 pages, so nothing has been "
     "saved. Please send them without their annexes."
 )
+_NAME_LEFT_OUT = (
+    f"I've put {REDACTED} in place of a name that matches someone whose data has been "
+    "deleted. If it's someone else, correct the minutes after saving."
+)
+# Notes may be started from the invitation, or from last month's.
+_PREPARATION = timedelta(days=31)
 _MAX_UNRECOGNISED = 30
 _COPIED_MEETINGS = 3
 _MAX_PARTS = 4
@@ -87,6 +96,7 @@ def read(
     names: SlackNames,
     held: int | date | None = None,
     part: int | None = None,
+    file_name: str = "",
 ) -> NotesDraft:
     """Parse a text into a draft, together with its meeting's existing notes.
 
@@ -96,7 +106,27 @@ def read(
     Raises:
         InvalidInputError: The text is empty or too long.
     """
-    text = _without_erased(work, clean_with_tabs(text).strip(), names)
+    text = clean_with_tabs(text).strip()
+    draft = _read_text(work, text, names, held, part)
+    started = datetime.combine(draft.held_on, time(), UTC) - _PREPARATION
+    since = min(prepared_at(text) or started, started)
+    is_old = audit.has_event_since(work.session, work.sig.id, "erased", since)
+    redacted = erased.redact(work, text, names, is_old=is_old)
+    if redacted != text:
+        draft = _read_text(work, redacted, names, held, part)
+        draft = replace(draft, omissions=(_NAME_LEFT_OUT,))
+    if is_old or redacted != text:
+        file_name = erased.redact_file_name(work, file_name, names)
+    return replace(draft, file_name=file_name)
+
+
+def _read_text(
+    work: UnitOfWork,
+    text: str,
+    names: SlackNames,
+    held: int | date | None,
+    part: int | None,
+) -> NotesDraft:
     past = past_meetings(work)
     parts = run(split_meetings, text, work.today) if part != 0 else []
     if not parts:
@@ -110,7 +140,7 @@ def read(
     ]
     chosen = parts[min(part, len(parts)) - 1] if part else (near or parts)[0]
     if part and [each.day for each in parts].count(chosen.day) > 1:
-        return read(work, chosen.text, names=names, held=held, part=0)
+        return _read_text(work, chosen.text, names, held, part=0)
     if not held:
         stated = ParsedNotes(held_on=chosen.day)
         meeting = minutes_drafts.match_meeting(stated, past, today=work.today)
@@ -155,7 +185,7 @@ def read_minutes(
     source = source or next(imports, None)
     if source and source.is_template:  # its hints were left out
         text = f"{introduction(source.prepared_at)}\n\n{text}"
-    text = _without_erased(work, text.strip()[:MAX_NOTES], names)
+    text = erased.redact(work, text.strip()[:MAX_NOTES], names, is_old=False)
     past = past_meetings(work)
     draft = _read_meeting(work, text, names, past, meeting.number, replies=replies)
     withdrawn = WITHDRAWAL_MARK.findall(body)
@@ -165,21 +195,6 @@ def read_minutes(
         if item.link not in withdrawn and not WITHDRAWAL_MARK.search(item.cells.text)
     )
     return replace(draft, items=tuple(standing))
-
-
-def _without_erased(work: UnitOfWork, text: str, names: SlackNames) -> str:
-    """Remove the names that a copied file has where earlier minutes now have a gap."""
-    erased = fingerprints.for_draft(work.session, work.sig.id)
-    if not erased.values:
-        return text
-    bodies = minutes_rows.bodies_with(work.session, work.sig.id, REDACTED)
-    lines = (line for body in bodies for line in body.split("\n") if REDACTED in line)
-    gaps = html.unescape("\n\n".join(dict.fromkeys(lines)))[:MAX_NOTES]
-    found = run(find_erased, gaps, text[:MAX_NOTES], erased).gaps.values()
-    # Someone who has joined again, or a namesake, stays.
-    members = {m.person.display_name for m in owners.named_members(work, names)}
-    gone = [name for name in found if erased.fits(name) and name not in members]
-    return str(PersonIdentifiers(names=gone).redact(text)) if gone else text
 
 
 def _with_doubted_date(

@@ -127,6 +127,7 @@ def read_again(
         revision=old.revision + 1,
         file_name=old.file_name,
         omissions=old.omissions,
+        guests=old.guests,
         stated_on=old.stated_on,
         items=tuple(_with_choices(new.items, old.items)),
     )

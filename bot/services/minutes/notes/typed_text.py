@@ -12,7 +12,7 @@ from bot.domain.minutes.text import tidy_body
 from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query
 from bot.services.minutes import live
-from bot.services.minutes.notes import revisions
+from bot.services.minutes.notes import erased, revisions
 from storage.minutes import drafts as draft_rows
 
 
@@ -37,6 +37,15 @@ def keep(
     )
     store(work, draft)
     return None if record.revision == correction.revision else record.newest
+
+
+@query(Permission.WRITE_MINUTES)
+def without_erased(
+    work: UserUnitOfWork, *, text: str, file_name: str, names: SlackNames
+) -> tuple[str, str]:
+    """Return an upload's text and name without erased names, as it may be old."""
+    text = erased.redact(work, text, names, is_old=True)
+    return text, erased.redact_file_name(work, file_name, names)
 
 
 @query(Permission.WRITE_MINUTES)

@@ -62,8 +62,6 @@ class NewVersion:
             body = self._with_edits(draft.correction.body, composed=body)
         elif not (draft.text or draft.is_edit):
             is_unanswered = revisions.is_unanswered(self._work, record, self._names)
-        is_draft = record.meeting.minutes_status is not MinutesStatus.CIRCULATED
-        stays_draft = is_draft and (draft.is_attendance_only or draft.is_edit)
         resolved = tuple(filter(draft.resolves.get, draft.resolves))
         for answer_id in resolved:
             minutes_commands.answer_suggestion(self._work, answer_id)
@@ -72,7 +70,7 @@ class NewVersion:
             record,
             body,
             reason=self._reason(),
-            is_posted=not (stays_draft or is_unanswered),
+            is_posted=not (draft.stays_draft(record.meeting) or is_unanswered),
             notes_import=replace(
                 notes_import,
                 has_unanswered_edits=is_unanswered,

@@ -1,0 +1,140 @@
+"""Nothing that was written before an erasure brings the name back into minutes."""
+
+import pytest
+
+from bot.domain.common.permissions import Role
+from bot.domain.common.personal_data.name_fingerprints import NameFingerprints
+from bot.services.minutes.notes import threads
+from bot.services.overview import privacy
+
+from support.databases import stored
+from support.groups import add_caller
+from support.meetings.monthly_minutes import after, after_first_minutes, shown
+
+pytestmark = pytest.mark.extended
+
+NAME = "Jonas Weber"
+
+
+@pytest.fixture
+def group(database):
+    return after_first_minutes(database, "Action: Anna Tamm to book a room")
+
+
+def erase(group, name=NAME):
+    # With a fixed salt, no other words fit by chance.
+    empty = {"salt": "fixed", "values": [], "missing_until": 0}
+    stored.update(group.database, "sig", {"erased_names": empty})
+    leaver = add_caller(group.database, group.group.sig, Role.MEMBER, "ULEAVER")
+    group.do(privacy.erase, person_id=leaver.person.id, names=[name])
+
+
+def kept(group):
+    columns = ("minutes.body", "minutes.reason", "unsent_form.typed")
+    return str([stored.column(group.database, each) for each in columns])
+
+
+@pytest.mark.parametrize("form", [NAME, "J. Weber", "jonas.weber@example.org"])
+def test_name_that_the_template_came_with(group, form):
+    title = f"Ask {form} for the figures"
+    stored.update(group.database, "action_item", {"title": title})
+    template = group.template(2)
+    assert "eber" in template
+    erase(group)
+
+    group.save(2, after(template, "Decision", "Buy a van"))
+
+    assert "eber" not in kept(group) + group.printed(2) + str(group.actions())
+
+
+def test_name_that_was_typed_into_the_template(group):
+    template = after(group.template(2), "Notes", f"{NAME} presented Horizon Europe.")
+    erase(group)
+
+    preview = group.save(2, after(template, "Decision", "J. Weber represents us"))
+
+    assert "Weber" not in kept(group) + str(group.decisions())
+    assert "presented Horizon Europe" in group.printed(2)
+    assert "whose data has been deleted" in preview
+
+
+@pytest.mark.parametrize("name", ["jonas_weber.txt", "notes-jonas-weber.md"])
+def test_own_notes_and_their_file_name(group, name):
+    group.save(1, "We met Jonas Webersson.")
+    group.after(2)
+    erase(group)
+
+    view = group.preview(2, f"Decision: Thank {NAME}", file_name=name)
+    group.confirm(view)
+
+    assert "eber" not in kept(group).replace("Webersson", "")
+
+
+def test_thread_is_read_again(group):
+    def read(*texts):
+        replies = [
+            threads.ThreadReply(source=str(at), user_id="UCHAIR", text=text)
+            for at, text in enumerate(texts)
+        ]
+        return group.do(threads.save_replies, number=1, replies=replies)
+
+    read("J. Weber has the keys")
+    erase(group)
+
+    assert read("J. Weber has the keys") == 0
+    assert read(f"{NAME} has the van", f"Thanks to {NAME}") == 2
+    notes = [note.text for note in group.record(1).notes]
+    assert notes == ["[…] has the van", "Thanks to […]"]
+    assert read("", f"Thanks to {NAME}. Decision: We buy a second van in May") == 1
+
+
+@pytest.mark.parametrize("successor", ["Maria Rossi", "P. Sousa"])
+def test_someone_else_in_the_same_place_stays(group, successor):
+    group.save(2, f"Decision: We ask {NAME} for the figures")
+    erase(group)
+
+    view = group.preview(2, f"Decision: We ask {successor} for the figures")
+
+    assert successor in view.draft.text
+
+
+def test_member_with_the_same_name_stays(group):
+    erase(group, "Piet Sousa")
+
+    assert "Sousa, Piet" in group.preview(1, "Present: Sousa, Piet").draft.text
+
+
+def test_words_that_survived_the_erasure_fit_only_by_chance(group):
+    group.save(2, "We met at Jason Weber.")
+    erase(group)
+
+    assert "Jason Weber" in shown(group.preview(2, "Decision: Pay Jason Weber"))
+
+
+def test_later_notes_are_not_searched(group):
+    erase(group)
+
+    assert "Jason Weber" in shown(group.preview(4, "Decision: Pay Jason Weber"))
+
+
+def test_name_that_fitted_by_chance_can_be_typed_in_again(group):
+    erase(group)
+    group.save(1, "We met Jason Weber today.")
+
+    group.confirm(group.correct(1, " today", " Jason Weber today"))
+
+    assert "Jason Weber" in group.printed(1)
+
+
+@pytest.mark.parametrize(
+    ("text", "found"),
+    [
+        ("Present: WEBER, Jonas; Anna Tamm", ["WEBER, Jonas"]),
+        ("See Jonas Weber's slides", ["Jonas Weber"]),
+        ("| Jonas P. van Weber | X |", ["Jonas P. van Weber"]),
+        ("Write to jonas.weber@example.org", ["Jonas Weber"]),
+        ("Jonas and Weber; Jonas Tamm, Piet Weber; Jonas\nWeber", []),
+    ],
+)
+def test_words_that_are_taken_for_a_name(text, found):
+    assert NameFingerprints().with_names([NAME]).names_in(text) == found
