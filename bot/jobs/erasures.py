@@ -1,18 +1,24 @@
-"""Completes erasures: removes names from the bot's messages and compacts the database.
+"""Completes erasures: cleans the bot's messages and minutes, and compacts the database.
 
 Progress is stored, so a restart or a rate limit only delays it.
 """
 
 import logging
-from collections.abc import Mapping
-from dataclasses import dataclass
+import re
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field
+from itertools import count
 from typing import Any
 
 from slack_sdk import WebClient
 from slack_sdk.errors import SlackApiError
 
+from bot import documents
+from bot.domain.common.errors import ConvenorError
+from bot.domain.common.personal_data.person_names import NameForm
 from bot.domain.common.personal_data.privacy import Erasure, PersonIdentifiers
 from bot.slack import errors
+from bot.slack import files as slack_files
 from bot.slack.deps import Deps
 from bot.slack.errors import RetryPolicy
 from storage.common import jobs
@@ -25,6 +31,9 @@ from templates.practices.corrections import CorrectionTarget
 
 logger = logging.getLogger(__name__)
 _PAGE_SIZE = 200
+_MINUTES_FILE = re.compile(r"minutes-(?:template-)?m-\d")
+# Stored among the channels, so that the name is kept until this last step is done.
+_DOWNLOADS = "downloads"
 
 
 def finish(deps: Deps) -> None:
@@ -52,13 +61,17 @@ def _redact_messages(deps: Deps, erasure: Erasure) -> bool:
         return True  # the app is uninstalled, so no message can be edited
     if workspace.bot_user_id is None:
         return False
-    cursors = dict(erasure.cursors)
+    if not erasure.cursors:
+        return True
+    cursors = {**erasure.cursors, _DOWNLOADS: ""}
     redactor = _Redactor(
         deps.db, workspace.client, workspace.bot_user_id, erasure.identifiers, cursors
     )
     try:
         for channel in erasure.cursors:
-            redactor.redact_channel(channel)
+            if channel != _DOWNLOADS:
+                redactor.redact_channel(channel)
+        redactor.check_downloads()
     except errors.CALL_ERRORS as error:
         logger.info("An erasure will continue later: %s", type(error).__name__)
     with deps.db.begin() as session:
@@ -73,6 +86,7 @@ class _Redactor:
     bot_user_id: str
     identifiers: PersonIdentifiers
     cursors: dict[str, str]
+    checked_files: set[str] = field(default_factory=set)
 
     def redact_channel(self, channel: str) -> None:
         """Redact a channel and its threads, newest message first."""
@@ -87,6 +101,50 @@ class _Redactor:
             _skip_or_raise(error)
         del self.cursors[channel]
 
+    def check_downloads(self) -> None:
+        """Check the files in direct messages, which the outbox has no record of."""
+        try:
+            # Listed in full first, because deleting a file shifts the pages.
+            for file in [each for each in self._own_files() if each.get("ims")]:
+                self._check_file(file)
+        except SlackApiError as error:
+            _skip_or_raise(error)
+        del self.cursors[_DOWNLOADS]
+
+    def _own_files(self) -> Iterator[Mapping[str, Any]]:
+        for page in count(1):
+            listed = self.client.files_list(user=self.bot_user_id, page=page)
+            yield from listed["files"]
+            if page >= listed["paging"]["pages"]:
+                return
+
+    def _check_file(self, file: Mapping[str, Any]) -> None:
+        """Delete the bot's own minutes or template if it may name the person."""
+        is_minutes = _MINUTES_FILE.match(file.get("name") or "")
+        is_own = file.get("user") == self.bot_user_id
+        if not (is_minutes and is_own) or file["id"] in self.checked_files:
+            return
+        self.checked_files.add(file["id"])
+        try:
+            if self._may_name_person(file):
+                self.client.files_delete(file=file["id"])
+        except SlackApiError as error:
+            _skip_or_raise(error)
+
+    def _may_name_person(self, file: Mapping[str, Any]) -> bool:
+        if not self.identifiers.names:
+            return False
+        try:
+            data = slack_files.content_of(self.client, file)
+            text = documents.read_text(file["name"], data)
+        except ConvenorError:
+            return True  # nothing is lost, since Download makes a new file
+        # Part of a name counts: a table in a PDF can split it, and the chair may yet
+        # remove it from the minutes.
+        doubtful = self.identifiers.doubtful_mentions(text)
+        has_part = any(each.form > NameForm.INITIALS for each in doubtful)
+        return has_part or self.identifiers.redact(text) != text
+
     def _redact_thread(self, channel: str, parent: Mapping[str, Any]) -> None:
         try:
             self._redact_message(channel, parent)
@@ -100,6 +158,8 @@ class _Redactor:
             _skip_or_raise(error)
 
     def _redact_message(self, channel: str, message: Mapping[str, Any]) -> None:
+        for file in message.get("files") or ():
+            self._check_file(file)
         if message.get("user") != self.bot_user_id:
             return
         text = message.get("text") or ""
@@ -122,4 +182,4 @@ def _skip_or_raise(error: SlackApiError) -> None:
     failure = errors.classify(error)
     if failure.is_temporary or failure.policy is RetryPolicy.OFF:
         raise error
-    logger.warning("Messages may still name a deleted person: %s", failure.code)
+    logger.warning("Slack may still name a deleted person: %s", failure.code)

@@ -105,6 +105,8 @@ files.info (files:read): file
     access_denied canvas_disabled_file_team canvas_disabled_user_team
     canvas_globally_disabled file_deleted file_not_found not_visible
     slack_connect_canvas_sharing_blocked template_not_visible
+files.list (files:read)
+    unknown_type user_not_found
 oauth.v2.access
     bad_client_secret bad_redirect_uri invalid_client_id invalid_code
     invalid_grant_type invalid_refresh_token

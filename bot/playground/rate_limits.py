@@ -52,6 +52,7 @@ LIMITS: Mapping[str, Limit] = {
     "files.delete": TIER_3,
     "files.getUploadURLExternal": TIER_4,
     "files.info": TIER_4,
+    "files.list": TIER_3,
     "oauth.v2.access": TIER_4,
     "users.info": TIER_4,
     "users.list": TIER_2,

@@ -228,18 +228,24 @@ def fetch(
         raise NotFoundError(_HIDDEN)
     if file.get("mode") == "tombstone":
         raise NotFoundError(_FILE_DELETED)
-    size = int(file.get("size") or 0)
-    require(size)
+    require(int(file.get("size") or 0))
     if canvas_export.is_canvas(file):
         return _fetch_canvas(client, file, require)
+    data = content_of(client, file)
+    require(len(data))
+    name, data = workbooks.to_original_format(str(file.get("name") or "file"), data)
+    return SharedFile(name=name, user=str(file.get("user") or ""), data=data)
+
+
+def content_of(client: WebClient, file: Mapping[str, Any]) -> bytes:
+    """Download the file that a file object describes, or raise ``UnavailableError``."""
+    size = int(file.get("size") or 0)
     url = str(file.get("url_private_download") or file.get("url_private") or "")
     data, is_html = _download(client, url, size=size)
     # Slack returns its sign-in page if the token may not read the file.
     if is_html and len(data) != size:
         raise UnavailableError(_REFUSED)
-    require(len(data))
-    name, data = workbooks.to_original_format(str(file.get("name") or "file"), data)
-    return SharedFile(name=name, user=str(file.get("user") or ""), data=data)
+    return data
 
 
 def _fetch_canvas(

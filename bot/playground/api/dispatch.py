@@ -30,6 +30,7 @@ _HANDLERS: Mapping[str, Callable[[SimulatorContext, Args], Json]] = {
     "files.delete": files.delete,
     "files.getUploadURLExternal": files.get_upload_url,
     "files.info": files.info,
+    "files.list": files.list_files,
     "users.info": conversations.user_info,
     "users.list": conversations.list_users,
     "views.open": views.open_view,

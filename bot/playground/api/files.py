@@ -4,6 +4,7 @@ https://docs.slack.dev/messaging/working-with-files
 https://docs.slack.dev/surfaces/canvases
 """
 
+import math
 import re
 from typing import Any
 
@@ -15,6 +16,7 @@ from bot.playground.models import Channel, Json, SlackFile
 
 _MAX_CHANNELS = 100
 _MAX_FILES = 10
+_PAGE_SIZE = 100
 _FREE_SECONDS = 90 * 24 * 60 * 60  # how long the free plan shows a file
 
 
@@ -69,6 +71,16 @@ def info(sim: SimulatorContext, args: Args) -> Json:
     if sim.workspace.is_free and sim.workspace.now() - file.created > _FREE_SECONDS:
         body = {"id": file.id, "mode": "hidden_by_limit"}
     return {"file": body, "comments": [], "response_metadata": {}}
+
+
+def list_files(sim: SimulatorContext, args: Args) -> Json:
+    """Return a page of the files, or of one user's."""
+    files = [*sim.workspace.files.values()]
+    files = [file for file in files if args.get("user") in {None, file.user}]
+    page = int(args.get("page") or 1)
+    shown = files[(page - 1) * _PAGE_SIZE : page * _PAGE_SIZE]
+    paging = {"page": page, "pages": math.ceil(len(files) / _PAGE_SIZE)}
+    return {"files": [file.to_json() for file in shown], "paging": paging}
 
 
 def delete(sim: SimulatorContext, args: Args) -> Json:
