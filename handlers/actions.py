@@ -425,11 +425,14 @@ def _run(
         if operation is _ASSIGN:
             arguments["names"] = slack_names(request)
         post = _save(operation, request, numbers, **arguments)
-        # Replace ephemeral replies only, never a permanent message.
-        request.reply(
-            post,
-            instead=is_ephemeral(request.args.body) or is_on_home(request.args.body),
-        )
+        request.reply(post, instead=_is_replaceable(request.args.body))
+
+
+def _is_replaceable(body: Mapping[str, Any]) -> bool:
+    """Whether a reply may replace what was clicked: no list or permanent message."""
+    block_ids = (action.get("block_id", "") for action in body.get("actions", ()))
+    is_list = any(block_id.startswith(cards.LIST_ROW) for block_id in block_ids)
+    return not is_list and (is_ephemeral(body) or is_on_home(body))
 
 
 def _submit(request: Request) -> Post:

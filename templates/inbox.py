@@ -11,7 +11,7 @@ from bot.domain.practices import Practice, PracticeStatus
 from bot.domain.recommendations import RecommendationStatus
 from bot.domain.recommendations.rounds import RecommendationRecord, Stance
 from templates.actions import formatting as action_formatting
-from templates.common import buttons, server
+from templates.common import buttons, menus, server
 from templates.common.button_values import ButtonValue
 from templates.common.forms import pack_metadata
 from templates.common.messages import (
@@ -78,21 +78,34 @@ def blocks(inbox: Inbox, *, limit: int = _PREVIEW_ITEMS) -> list[Block]:
         return []
     items: list[Content] = []
     for text, main, choices in islice(_items(inbox), limit):
-        items.append((text, choices) if choices else section(text, main))
+        # Erasure finds the quote of an objection by the buttons below it.
+        is_objection = any(c.action_id == correction_views.RESTORE for c in choices)
+        if not choices:
+            items.append(section(text, main))
+        elif len(inbox) == 1 or is_objection:
+            items.append((text, choices))
+        else:
+            items.append(menus.list_row(text, "Decide", choices))
     counter = f"{limit} of {len(inbox)}" if len(inbox) > limit else len(inbox)
-    return blocks_of(f"*{HEADING}* ({counter})", items, _footer(inbox, limit))
+    return blocks_of(f"*{HEADING}* ({counter})", _with_buttons(items, inbox, limit))
 
 
 def rows(inbox: Inbox) -> list[Block]:
     """Return the first items with one button each, and no heading."""
     items = islice(_items(inbox), _PREVIEW_ITEMS)
-    lines = (section(item.text, item.main) for item in items)
-    return blocks_of(lines, _footer(inbox, _PREVIEW_ITEMS))
+    lines = [section(item.text, item.main) for item in items]
+    return blocks_of(_with_buttons(lines, inbox, _PREVIEW_ITEMS))
 
 
-def _footer(inbox: Inbox, limit: int) -> Iterator[ButtonElement]:
-    if 1 < len(inbox.acceptable) <= limit:
+def _with_buttons(
+    items: Sequence[Content], inbox: Inbox, limit: int
+) -> Iterator[Content]:
+    """Add *Accept all practices* below the last practice, and *Show all* at the end."""
+    end = len([*server.fault_texts(inbox.faults), *inbox.acceptable])
+    yield items[:end]
+    if len(inbox.acceptable) > 1 and end <= limit:
         yield _accept_all("Accept all practices", ACCEPT_ALL, inbox)
+    yield items[end:]
     if len(inbox) > limit and limit < _MAX_ITEMS:
         yield buttons.button(f"Show all {len(inbox)}", buttons.INBOX, inbox.sig_id)
 

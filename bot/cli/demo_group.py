@@ -22,6 +22,7 @@ from bot.domain.common.places.zones import resolve
 from bot.domain.meetings import Meeting, Rsvp
 from bot.domain.meetings.holidays import is_working_day, next_working_day
 from bot.domain.polls import Poll, PollAnswer
+from bot.domain.scheduling.planning import Repeats
 from bot.domain.scheduling.views import ScheduledMeetings
 from bot.domain.whitepaper.editions import ExportFormat
 from bot.services import exchange
@@ -40,7 +41,7 @@ from templates.whitepaper.documents.export import export, file_name, word_file
 from templates.whitepaper.documents.graphics import figures
 
 # The date that the sample file represents.
-AS_OF = date(2021, 11, 15)
+AS_OF = date(2021, 12, 6)
 _WEEK = timedelta(weeks=1)
 _DATE_KEYS = frozenset(
     {"due", "done_on", "given_on", "moved_from", "starts_on", "ends_on"}
@@ -289,21 +290,24 @@ def _find_chair(db: Database, team_id: str) -> Caller:
 
 
 def _schedule_calls(db: Database, clock: Clock, chair: Caller) -> ScheduledMeetings:
-    """Schedule a fortnightly call, the first soon enough to be announced."""
+    """Schedule the monthly meetings, the first soon enough to be announced."""
+    day = _first_call_day(db, clock, chair)
+    is_last = (day + _WEEK).month != day.month
+    repeats = Repeats.LAST_WEEKDAY if is_last else Repeats.WEEKDAY
     values: FormValues = {
-        "title": "Drafting call",
-        "day": _first_call_day(db, clock, chair).isoformat(),
+        "title": "Monthly meeting",
+        "day": day.isoformat(),
         "time": "10:00",
         "zone": ZONE,
-        "duration": "45",
+        "duration": "90",
         "mode": "online",
-        "join_url": "https://meet.example.org/drafting-call",
-        "repeats": "weeks",
-        "every": "2",
+        "join_url": "https://meet.example.org/monthly-meeting",
+        "repeats": repeats.value,
+        "every": "1",
         "ahead": "1",
         "on_holiday": "skip",
     }
-    return creation.schedule(db, clock, chair, nonce="drafting call", values=values)
+    return creation.schedule(db, clock, chair, nonce="monthly", values=values)
 
 
 @query(None)

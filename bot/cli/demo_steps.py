@@ -4,36 +4,38 @@ _EMAIL_STEP = (
     "Type /sig mail, select “Add someone without Slack” and enter any address. Open "
     "the mailbox and follow the link to take part by email."
 )
-_MINUTES_STEP = (
-    "Skip on until the secretariat, or else the chair, gets the minutes template. "
-    "Fill it in, send it to Convenor after the meeting and save the preview."
+_MEETING_STEP = (
+    "As {}, type /meeting schedule and choose a date three working days ahead. Save "
+    "it, then select “Skip to next day” until its reminder is in the channel."
 )
-SAMPLE_STEPS = (
-    "As Cluster manager Estonia, type /practice and share one, allowing publication.",
-    "As Chair, type /practice accept P-25.",
+_LATER_STEPS = (
     (
-        "Download the Word draft from the channel and correct a sentence in any "
+        "Type “/action Book a room by next Friday” and save it. Then type /action list "
+        "and select “Done” beside it."
+    ),
+    "Type /whitepaper draft. Accept the new practice when asked, and open the PDF.",
+    (
+        "Download the Word draft from the channel and correct a sentence in a "
         "practice. Attach the file in the channel and select “Import”."
     ),
-    "Type /whitepaper draft. The new edition has your practice and your correction.",
+    "Paste a numbered list headed “Agenda” into a message to Convenor, and confirm it.",
+    (
+        "Type /meeting next and select “Minutes template” under “More”. Fill it in, "
+        "skip to the day after the meeting, send it to Convenor and save the preview."
+    ),
     _EMAIL_STEP,
-    "Select “Skip to next day” until the meeting reminder arrives.",
-    "As Chair, paste a numbered list headed “Agenda” into a message to Convenor.",
-    _MINUTES_STEP,
+)
+SAMPLE_STEPS = (
+    "As Cluster manager Estonia, type /practice and share one for the white paper.",
+    _MEETING_STEP.format("Chair"),
+    *_LATER_STEPS,
 )
 EMPTY_STEPS = (
-    "As Anna Example, type /sig setup and complete all steps of the checklist.",
-    "As Bruno Exemplo, type /practice and share one, allowing publication.",
-    "As Anna Example, type /practice review, accept it and select “Create draft”.",
     (
-        "Download the Word draft and correct a sentence in the practice. Attach the "
-        "file in the channel and select “Import”."
+        "As Anna Example, create the group with /sig setup. Then, as Bruno Exemplo, "
+        "type /practice and share one for the white paper."
     ),
-    _EMAIL_STEP,
+    _MEETING_STEP.format("Anna Example"),
+    *_LATER_STEPS,
     "Type /sig members invite and choose Greta Gast. Switch to her to be a guest.",
-    (
-        "As Anna Example, paste a numbered list headed “Agenda” into a message to "
-        "Convenor. Then select “Skip to next day”."
-    ),
-    _MINUTES_STEP,
 )

@@ -11,6 +11,7 @@ from slack_sdk import WebClient
 from bot.domain.common.pasting import slack_input
 from bot.slack import lookups
 from bot.slack.callers import workspace_of
+from templates.common import menus
 
 
 def register(app: App) -> None:
@@ -24,6 +25,7 @@ def register(app: App) -> None:
         body = request.body
         context = request.context
         _normalise_text(body)
+        _click_chosen_button(body)
         if context.enterprise_id and context.authorize_result:
             home = str(context.authorize_result.team_id)
             members.correct(body, home, context.client)
@@ -42,6 +44,12 @@ def _normalise_text(body: dict[str, Any]) -> None:
         slack_input.normalise_message(body["message"])
     elif "view" in body:
         slack_input.normalise_elements(body["view"].get("state"))
+
+
+def _click_chosen_button(body: dict[str, Any]) -> None:
+    for action in body.get("actions") or ():
+        if action.get("action_id") == menus.MORE and action.get("selected_option"):
+            action.update(menus.as_button(action.pop("selected_option")))
 
 
 @dataclass(slots=True)

@@ -42,7 +42,6 @@ def bind(on: Router) -> None:
     on.action(
         requests.WAIVE, requests.NOT_HELD, requests.WAS_HELD, handler=_answer_request
     )
-    on.action(minutes_messages.MORE, handler=_choose_from_menu)
     on.action(minutes_messages.CIRCULATE, handler=_circulate)
     on.action(minutes_messages.APPROVE, handler=_approve)
     on.action(minutes_messages.CONFIRM, handler=_confirm)
@@ -136,13 +135,6 @@ def _open(request: Request) -> None:
     if button.sig_id is not None:
         request = request.for_group(button.sig_id)
     _show(request, str(button.number))
-
-
-def _choose_from_menu(request: Request) -> None:
-    body = request.args.body
-    pressed = body["actions"][0] | minutes_messages.chosen_button(request.value)
-    pressed.pop("selected_option", None)
-    request.redispatch(body | {"actions": [pressed]})
 
 
 def _answer_request(request: Request) -> None:

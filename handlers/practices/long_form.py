@@ -8,9 +8,18 @@ from slack_sdk.models.views import View
 from bot import sandbox
 from bot.domain.common.errors import InvalidInputError, NotAllowedError
 from bot.domain.common.permissions import Permission
-from bot.domain.practices import Declaration, Practice, PracticeContent, validation
+from bot.domain.practices import (
+    Declaration,
+    Practice,
+    PracticeContent,
+    PracticeStatus,
+    ShortFormAnswers,
+    validation,
+)
 from bot.domain.practices.content import STEP_1_FIELDS
 from bot.domain.practices.drafts import read_text_file, require_text_file
+from bot.domain.practices.reviews import WHOLE_PRACTICE
+from bot.domain.practices.short_form import fits_short_form
 from bot.services import practices
 from bot.services.practices import ContentCheck, PracticeEditResult, reviews
 from bot.slack.files import fetch
@@ -21,7 +30,7 @@ from handlers.practices.lookup import find_practice, read_button
 from templates.common import expandable, forms
 from templates.common.messages import Post
 from templates.practices import buttons as practice_buttons
-from templates.practices import form, modals, notifications
+from templates.practices import form, modals, notifications, short_form
 from templates.practices.fields import PracticeFormContext
 from templates.practices.form import PracticeFormValues, PracticeModalState
 
@@ -41,14 +50,19 @@ def bind(on: Router) -> None:
     on.action(modals.TO_FIRST, handler=_back_to_step_1)
     on.action(form.DISCARD, handler=_discard)
     on.action(form.SAVE_FOR_LATER, handler=_save_for_later)
-    on.form(form.STEP_2, on_submit=_submit_step_2, expand=_current_step)
+    on.form(form.STEP_2, on_submit=submit_last_step, expand=_current_step)
     on.form(modals.DUPLICATE_FORM, on_submit=_submit_duplicate_choice)
 
 
 def edit_command(request: Request, name: str) -> None:
     reference, _, rest = name.partition(" ")
+    # A button that runs this command, as in the editor's check, may be about any field.
+    is_typed = "is_replayed" not in request.args.body
     open_long_form(
-        request, find_practice(request, reference), details=rest == "details"
+        request,
+        find_practice(request, reference),
+        details=rest == "details",
+        prefers_short=is_typed,
     )
     request.report_unused(rest.removesuffix("details"))
 
@@ -169,15 +183,21 @@ def _second_step(saved: SavedForm) -> View:
 
 def _edit_button(request: Request) -> None:
     request, target = read_button(request)
-    open_long_form(
-        request, request.read(practices.read, practice_id=target.practice_id)
-    )
+    practice = request.read(practices.read, practice_id=target.practice_id)
+    open_long_form(request, practice, prefers_short=True)
 
 
 def open_long_form(
-    request: Request, practice: Practice, *, details: bool = False
+    request: Request,
+    practice: Practice,
+    *,
+    details: bool = False,
+    prefers_short: bool = False,
 ) -> None:
-    """Open a draft, or a shared practice's working copy, perhaps at its details."""
+    """Open a draft, or a shared practice's working copy, perhaps at its details.
+
+    With ``prefers_short``, a shared practice opens in the short form if that will do.
+    """
     state = PracticeModalState(
         nonce=request.new_modal_state().nonce, sig_id=request.caller.sig.id
     )
@@ -191,10 +211,34 @@ def open_long_form(
     if details:
         request.open_modal(form.details_view(saved.state, saved.content))
         return
+    if prefers_short and not _needs_long_form(saved):
+        request.open_modal(_short_form(request, saved))
+        return
     request.open_modal(
         form.initial_step(
             saved.state, saved.content, with_options(request, saved.context)
         )
+    )
+
+
+def _needs_long_form(saved: SavedForm) -> bool:
+    """Whether the short form would hide unsaved edits, comments or formatting."""
+    has_comments = bool(saved.context.remarks.keys() - {WHOLE_PRACTICE})
+    is_unfinished = saved.content != saved.practice.content
+    return has_comments or is_unfinished or not fits_short_form(saved.content)
+
+
+def _short_form(request: Request, saved: SavedForm) -> View:
+    """Return the short form, which asks only an idea's author for permission."""
+    is_own = saved.practice.author_id == request.caller.person.id
+    is_own_idea = is_own and saved.practice.status is PracticeStatus.IDEA
+    answers = ShortFormAnswers.of(saved.content)
+    return short_form.view(
+        replace(saved.state, is_edit=not is_own_idea),
+        answers if is_own_idea else replace(answers, title=saved.content.title),
+        licence=saved.context.licence,
+        details=saved.content if is_own_idea else None,
+        requests=saved.context.remarks.get(WHOLE_PRACTICE, ()),
     )
 
 
@@ -292,7 +336,8 @@ def _check_step_1(content: PracticeContent) -> dict[str, str]:
     }
 
 
-def _submit_step_2(request: Request) -> Post | View:
+def submit_last_step(request: Request) -> Post | View:
+    """Submit a draft or save an edit, unless there is something to warn about."""
     state, answers = read_submission(request)
     if state.practice_id:
         warnings = request.read(

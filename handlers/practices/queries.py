@@ -57,7 +57,6 @@ def _list(request: Request, filters: str, offset: int = 0) -> Post:
         selection.practices,
         selection.filters,
         total=selection.total,
-        themes=selection.themes,
         offset=offset,
     )
 

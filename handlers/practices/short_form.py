@@ -27,6 +27,7 @@ from bot.domain.practices.drafts import (
 from bot.domain.practices.extraction import extract_practice
 from bot.domain.practices.extraction.practice import omitted_credits, undivided
 from bot.domain.practices.extraction.titles import with_labelled_title
+from bot.domain.practices.short_form import by_input
 from bot.domain.practices.texts import readable_text
 from bot.domain.practices.validation import missing_fields
 from bot.services import practices
@@ -359,7 +360,16 @@ def _confirmation(request: Request, practice: Practice) -> Post:
     return post
 
 
+def _save_edit(request: Request) -> Post | View:
+    try:
+        return long_form_handlers.submit_last_step(request)
+    except InvalidInputError as error:
+        raise InvalidInputError(by_input(error.fields)) from None
+
+
 def _submit(request: Request) -> Post | AnyView:
+    if form.read_state(request.view).is_edit:
+        return _save_edit(request)
     outcome = _share_or_ask(request)
     if not isinstance(outcome, Practice):
         autosave(request)

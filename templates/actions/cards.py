@@ -16,10 +16,11 @@ from bot.domain.actions.lists import (
 from bot.domain.actions.rules import ActionDetails, RelatedRecords
 from bot.domain.common.references import RecordKind, label
 from templates.actions import formatting as action_formatting
-from templates.common import buttons, forms, pagination
+from templates.common import buttons, forms, menus, pagination
 from templates.common.button_values import read_number, read_text
 from templates.common.messages import (
     SECTION_LIMIT,
+    Content,
     Post,
     blocks_of,
     fallback_text,
@@ -40,6 +41,7 @@ _NAME = 100
 # A button value holds 2,000 characters, and escaping can double the length.
 _FILTER = 900
 BEFORE, AFTER = pagination.paging_action_ids("action")
+LIST_ROW = "action_row_"
 _LISTS = {
     ActionStatusFilter.OPEN: "Open actions",
     ActionStatusFilter.OVERDUE: "Overdue actions",
@@ -53,22 +55,29 @@ def detail_card(details: ActionDetails) -> Post:
     if view.copies:
         return _copies_card(details)
     action = details.view.action
-    first = []
-    if details.may_update and action.is_open:
-        first = [action_formatting.DONE, action_formatting.SNOOZE]
-    first += [action_formatting.TAKE] if action.needs_owner else []
     return Post.of(
         "\n".join(filter(None, _facts(view, details.today))),
         mrkdwn(truncate(action.detail, _DETAIL)),
         "\n↳ ".join(_origins(details)),
-        action_formatting.row(view, *first),
-        action_formatting.row(view, *action_formatting.SECONDARY_BUTTONS[action.status])
-        if details.may_update
-        else None,
+        _controls(details),
         text=(
             f"{action.ref} ({action_formatting.state(action)}): {_title(action.title)}"
         ),
     )
+
+
+def _controls(details: ActionDetails) -> Content:
+    action = details.view.action
+    button = partial(action_formatting.button, view=details.view)
+    take = [button(action_formatting.TAKE)] if action.needs_owner else []
+    if not details.may_update:
+        return take
+    others = map(button, action_formatting.SECONDARY_BUTTONS[action.status])
+    if not action.is_open:
+        return others
+    done = button(action_formatting.DONE)
+    done.style = "primary"
+    return menus.controls([done, button(action_formatting.SNOOZE), *take], others)
 
 
 def _copies_card(details: ActionDetails) -> Post:
@@ -211,16 +220,20 @@ def listing(action_list: ActionList, *, offset: int = 0, may_add: bool = False) 
         new = buttons.button("New action", buttons.NEW_ACTION, action_list.sig_id)
         return Post.of(f"{_empty_text(action_list)} {hint}", new if may_add else None)
     page = pagination.ListPage(action_list.actions, offset)
-    rows = []
+    rows: list[Content] = []
     text = f"*{title}: {total}*{page.range_text}"
     is_alone = action_list.filters.is_mine and all(
         len(v.people) == 1 for v in action_list.actions
     )
     for view in page.entries:
         line = action_formatting.line(view, action_list.today, with_owner=not is_alone)
-        rows.append(
-            section(line, action_formatting.button(action_formatting.SHOW, view))
-        )
+        may_close = view.action.number in action_list.closable
+        action_id = action_formatting.DONE if may_close else action_formatting.SHOW
+        button = action_formatting.button(action_id, view)
+        rows.append(section(line, button, block_id=f"{LIST_ROW}{view.action.number}"))
+    if action_list.closable:
+        example = f"/action {page.entries[0].action.ref}"
+        rows.append(forms.note(f"To view or change one: `{example}`"))
     paging = page.buttons("action", partial(_page_value, action_list))
     return Post.of(text + _warnings(action_list.open_actions), rows, paging, text=text)
 

@@ -9,6 +9,7 @@ from bot.domain.actions.lists import EscalatedActions
 from bot.domain.actions.reminders import ActionReminder, NewAssignments
 from templates.actions import formatting as action_formatting
 from templates.common.messages import (
+    Content,
     Post,
     fallback_text,
     section,
@@ -57,20 +58,21 @@ def overdue_question(view: ActionView, today: date) -> list[Block]:
 
 
 def assigned(assignments: NewAssignments) -> Post:
-    """Notify someone of their new action items, each with its buttons."""
+    """Notify someone of their new action items."""
     group = mrkdwn(truncate(assignments.sig.name, _NAME))
     total = len(assignments.actions)
     meetings = {view.action.meeting for view in assignments.actions}
     source = f" from M-{meetings.pop()}" if len(meetings) == 1 and all(meetings) else ""
     new = "a new action" if total == 1 else f"{total} new actions"
     head = f":pushpin: *You have {new}{source} in {group}*"
-    rows = [
-        (
-            action_formatting.line(view, assignments.today),
-            action_formatting.buttons(view),
-        )
-        for view in assignments.actions[:_MAX_ROWS]
-    ]
+    rows: list[Content] = []
+    for view in assignments.actions[:_MAX_ROWS]:
+        line = action_formatting.line(view, assignments.today)
+        if total == 1:
+            rows += [line, action_formatting.buttons(view)]
+        else:
+            done = action_formatting.button(action_formatting.DONE, view)
+            rows.append(section(line, done))
     more = (
         f"… and {total - _MAX_ROWS} more on my Home tab." if total > _MAX_ROWS else ""
     )

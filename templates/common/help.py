@@ -27,6 +27,40 @@ _ROLE_NAMES = {
     Role.EDITOR: "editors",
     Role.REVIEWER: "reviewers",
 }
+# The headings of the full help, in order. The first also takes what no other lists.
+_TASKS = {
+    "/practice": {
+        "Share and edit": "",
+        "Find and read": "list search show mine compare suggest export",
+        "Review": "review accept reject reopen supersede themes difficulties",
+    },
+    "/meeting": {
+        "Attend": "",
+        "Schedule": "schedule move link cancel reopen remind reminders guests poll",
+        "Take minutes": "start note attendance end minutes",
+    },
+    "/action": {
+        "Add and find": "",
+        "Report progress": "done start block unblock cancel reopen",
+        "Change": "take assign due snooze link unlink reminders",
+    },
+    "/whitepaper": {
+        "Draft and check": "",
+        "Write": "title outline edit section import undo conflicts logo credit",
+        "Recommend": "recommend recommendations amend reopen",
+        "Comment": "comment comments position",
+        "Publish": "export history diff publish withdraw",
+    },
+    "/sig": {
+        "Keep up to date": "",
+        "Your messages and data": "mail pause privacy leave",
+        "Run the group": "setup members clusters themes handover report page",
+        "Ask the clusters": "ask",
+        "Networks, funding, offers and mergers": (
+            "networks funding offer match contacts merge"
+        ),
+    },
+}
 
 
 class HelpLine(NamedTuple):
@@ -113,7 +147,7 @@ class Help:
         lines = self._allowed_lines(command, allowed)
         if matching := [line for line in lines if word and _subcommand(line) == word]:
             return paragraph("\n".join(map(_format_line, matching)))
-        texts = list(map(_format_line, lines))
+        texts = _by_task(command, lines)
         listed = set(map(_subcommand, lines))
         others = [name for name in self.subcommands(command) if name not in listed]
         if others:
@@ -178,6 +212,19 @@ def _common_length(line: HelpLine, words: Sequence[str]) -> int:
             break
         length += 1
     return length
+
+
+def _by_task(command: str, lines: Sequence[HelpLine]) -> list[str]:
+    """Return the lines under the headings of their tasks, if the command has any."""
+    tasks = _TASKS.get(command)
+    if tasks is None:
+        return list(map(_format_line, lines))
+    first = next(iter(tasks))
+    groups: dict[str, list[str]] = {task: [] for task in tasks}
+    for line in lines:
+        matches = (task for task in tasks if _subcommand(line) in tasks[task].split())
+        groups[next(matches, first)].append(_format_line(line))
+    return ["\n".join([f"*{task}*", *own]) for task, own in groups.items() if own]
 
 
 def _format_line(line: HelpLine) -> str:

@@ -13,7 +13,7 @@ from bot.domain.imports.spreadsheets.columns import (
     TableKind,
 )
 from bot.domain.imports.spreadsheets.plans import ImportPlan, PlannedRow, PlannedTable
-from templates.common import forms
+from templates.common import forms, menus
 from templates.common.button_values import (
     MalformedValueError,
     read_choice,
@@ -85,9 +85,10 @@ def preview(
     buttons = [save] if plan.importable_count else []
     buttons += [] if is_complete else [button("Show full preview", FULL, value)]
     hint = "Nothing has been saved yet. Once saved, the import can't be undone."
+    others = []
     if len(plan.tables) == 1:
         buttons.append(button("Change columns", COLUMNS, value))
-        buttons += [
+        others = [
             button(
                 f"Import as {kind.word}",
                 f"{READ_AS}{kind}",
@@ -98,7 +99,7 @@ def preview(
         ]
     else:
         hint += " To change a table's columns, send it on its own."
-    blocks = blocks_of(texts, forms.note(hint), buttons)
+    blocks = blocks_of(texts, forms.note(hint), menus.controls(buttons, others))
     return Post(text="\n".join(texts), blocks=blocks)
 
 

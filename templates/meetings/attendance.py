@@ -45,7 +45,7 @@ def card(sheet: AttendanceSheet, *, saved: bool = False) -> Post:
     if saved and meeting.minutes_status in _OPEN_MINUTES:
         lines.append(
             ":warning: This doesn't change the text of the minutes. To correct that, "
-            f"type `/meeting minutes {meeting.ref}` and select *Edit*."
+            f"type `/meeting minutes {meeting.ref}` and select *Correct*."
         )
     if sheet.is_marked:
         lines.append(quorum_result(sheet.count))

@@ -1,6 +1,6 @@
 """Slack messages and buttons for calendar files and the personal calendar feed."""
 
-from slack_sdk.models.blocks import ActionsBlock
+from slack_sdk.models.blocks import ButtonElement
 
 from bot.domain.meetings import Meeting
 from bot.domain.meetings.calendars import CalendarFeed, CalendarFileRequest
@@ -43,10 +43,9 @@ class FeedButton(ButtonValue, template="{sig_id}[:{fingerprint}]"):
     fingerprint: str = ""
 
 
-def block(meeting: Meeting) -> ActionsBlock:
+def add_button(meeting: Meeting) -> ButtonElement:
     """Return the button that sends the user a meeting's calendar file."""
-    add = button("Add to my calendar", ADD_TO_CALENDAR, meeting.id)
-    return ActionsBlock(block_id=f"calendar_{meeting.id}", elements=[add])
+    return button("Add to my calendar", ADD_TO_CALENDAR, meeting.id)
 
 
 def file_requested(request: CalendarFileRequest) -> Post:

@@ -9,14 +9,13 @@ from bot.domain.meetings import Meeting, MeetingStatus
 from bot.domain.meetings.agendas import accepted_items
 from bot.domain.meetings.reminders import lacks_link, lacks_minutes
 from bot.domain.meetings.views import MeetingFilter, MeetingList, MeetingView
-from templates.common import pagination
+from templates.common import menus, pagination
 from templates.common.button_values import ButtonValue
 from templates.common.buttons import command_button
 from templates.common.forms import note
 from templates.common.messages import Content, Post, button
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count
-from templates.meetings import calendars as calendar_views
 from templates.meetings import formatting as meeting_formatting
 from templates.meetings import rsvps as rsvp_views
 
@@ -63,25 +62,31 @@ def card(view: MeetingView, *, lead: str = "", reader: str | None = None) -> Pos
     reader, used to avoid showing the time twice.
     """
     meeting = view.meeting
-    number = view.meeting.number
     text = "\n".join(filter(None, (lead, *_lines(view, reader))))
     facts = " · ".join(_facts(view))
     rest: list[Content] = [facts and note(facts)]
+    changes = list(_change_buttons(view)) if view.may_change else []
     if meeting.is_upcoming and not view.is_over:
-        rest += rsvp_views.buttons(meeting), calendar_views.block(meeting)
-    if view.may_change and meeting.is_upcoming:
-        rest += (
-            link_button(view.sig_id, meeting) if lacks_link(meeting) else None,
-            button("Reschedule or edit", MOVE, number),
-            _poll_button(view.sig_id, meeting),
-            template_button(view.sig_id, meeting),
-            button("Cancel meeting", CANCEL, number),
-        )
-    elif view.may_change and lacks_minutes(meeting):
-        rest.append(template_button(view.sig_id, meeting))
-    elif view.may_change and meeting.is_cancelled and not view.is_over:
-        rest.append(button("Restore meeting", REOPEN, number))
+        has_main = any(change.style for change in changes)
+        rest.append(rsvp_views.buttons(meeting, changes, is_main=not has_main))
+    else:
+        rest.append(menus.controls(changes))
     return Post.of(text, rest, text=truncate(text, _TEXT))
+
+
+def _change_buttons(view: MeetingView) -> Iterable[ButtonElement]:
+    meeting = view.meeting
+    if meeting.is_upcoming:
+        if lacks_link(meeting):
+            yield link_button(view.sig_id, meeting)
+        yield button("Reschedule or edit", MOVE, meeting.number)
+        yield _poll_button(view.sig_id, meeting)
+        yield template_button(view.sig_id, meeting)
+        yield button("Cancel meeting", CANCEL, meeting.number)
+    elif lacks_minutes(meeting):
+        yield template_button(view.sig_id, meeting)
+    elif meeting.is_cancelled and not view.is_over:
+        yield button("Restore meeting", REOPEN, meeting.number)
 
 
 def _poll_button(sig_id: int, meeting: Meeting) -> ButtonElement:

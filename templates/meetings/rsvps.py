@@ -1,8 +1,8 @@
 """RSVPs in Slack: reply buttons, the substitute modal and attendee lists."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 
-from slack_sdk.models.blocks import ActionsBlock, StaticSelectElement
+from slack_sdk.models.blocks import ActionsBlock, ButtonElement, StaticSelectElement
 from slack_sdk.models.views import View
 
 from bot.domain.meetings import Meeting, Rsvp
@@ -13,7 +13,7 @@ from bot.domain.meetings.rsvps import (
     RsvpView,
     substitute_user_id,
 )
-from templates.common import forms, pagination
+from templates.common import forms, menus, pagination
 from templates.common.button_values import ButtonValue
 from templates.common.forms import RecordModalState
 from templates.common.messages import (
@@ -28,6 +28,7 @@ from templates.common.options import option
 from templates.common.pagination import RecordPageButton
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count
+from templates.meetings import calendars as calendar_views
 
 YES = "rsvp_yes"
 CHANGE = "rsvp_change"
@@ -57,13 +58,20 @@ class ReplyOption(ButtonValue, template="{meeting_id}:{reply}"):
     reply: Rsvp
 
 
-def buttons(meeting: Meeting) -> ActionsBlock:
-    """Return the RSVP buttons for a meeting."""
-    elements = [
-        button(_WORDING[reply][0], action, meeting.id)
+def buttons(
+    meeting: Meeting, more: Iterable[ButtonElement] = (), *, is_main: bool = False
+) -> ActionsBlock:
+    """Return the RSVP buttons and a menu; ``is_main`` highlights *Attending*."""
+    replies = {
+        reply: button(_WORDING[reply][0], action, meeting.id)
         for action, reply in ANSWERS.items()
-    ]
-    return ActionsBlock(block_id=f"rsvp_{meeting.id}", elements=elements)
+    }
+    replies[Rsvp.YES].style = "primary" if is_main else None
+    substitute = replies.pop(Rsvp.REPRESENTED)
+    others = (substitute, calendar_views.add_button(meeting), *more)
+    (block,) = menus.controls(replies.values(), others)
+    block.block_id = f"rsvp_{meeting.id}"
+    return block
 
 
 def change_menu(

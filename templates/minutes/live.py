@@ -20,7 +20,7 @@ from bot.domain.minutes import (
     SavedNote,
 )
 from bot.domain.minutes.text import MAX_NOTE
-from templates.common import forms
+from templates.common import forms, menus
 from templates.common.forms import RecordModalState
 from templates.common.messages import (
     SECTION_LIMIT,
@@ -82,9 +82,7 @@ def thread_header(record: MinutesSource) -> Post:
         "example, “Action: Anna to send the slides by Friday”) or use the buttons. "
         "Both go into the minutes."
     )
-    return Post.of(
-        text,
-        "\n".join(_agenda(meeting)),
+    buttons = (
         button("Add note", NOTE, value),
         button("Record decision", DECISION, value),
         button("Add action", ACTION, value),
@@ -92,6 +90,7 @@ def thread_header(record: MinutesSource) -> Post:
         button("Attendance", MARK, value),
         button("End meeting", END, value, confirm=_END),
     )
+    return Post.of(text, "\n".join(_agenda(meeting)), menus.controls(buttons))
 
 
 def _follow_up_buttons(meeting: Meeting) -> list[ButtonElement]:

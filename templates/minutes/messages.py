@@ -1,8 +1,8 @@
 """Minutes in Slack: the personal card, the circulated post and confirmations."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 
-from slack_sdk.models.blocks import ActionsBlock, ButtonElement, StaticSelectElement
+from slack_sdk.models.blocks import ButtonElement
 
 from bot.domain.meetings import MeetingStatus, MinutesStatus
 from bot.domain.minutes import (
@@ -12,7 +12,7 @@ from bot.domain.minutes import (
     SavedFeedback,
 )
 from bot.domain.minutes.documents import GroupDesign
-from templates.common.button_values import MalformedValueError
+from templates.common import menus
 from templates.common.files import CREATION_FAILED, NO_PERMISSION, DeliveryMessages
 from templates.common.messages import (
     Confirm,
@@ -23,7 +23,6 @@ from templates.common.messages import (
     row,
     truncate_list,
 )
-from templates.common.options import option
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, long_date
 from templates.minutes.buttons import (
@@ -35,8 +34,8 @@ from templates.minutes.buttons import (
 from templates.minutes.changes import what_changed
 from templates.minutes.document import outcomes, split_mrkdwn
 from templates.minutes.live import minutes_button, name_of
-from templates.minutes.moves import MOVE, move_buttons
-from templates.minutes.requests import ADD, add_button
+from templates.minutes.moves import move_buttons
+from templates.minutes.requests import add_button
 from templates.minutes.withdrawals import UNDO_CIRCULATE, WITHDRAW
 
 EDIT = "minutes_edit"
@@ -52,8 +51,6 @@ RESTORE = "minutes_restore"
 FILES = "minutes_files"
 CANVAS = "minutes_canvas"
 ANSWER = "minutes_answer"
-MORE = "minutes_more"
-_IN_MENU = {ADD, EDIT_LISTS, UPLOAD, MOVE, CIRCULATE, WITHDRAW, VERSIONS, CANVAS}
 MAX_SUGGESTIONS = 5
 RESOLVED = paragraph("Marked as resolved.")
 UNCHANGED = paragraph("You haven't changed anything, so the minutes stay as they are.")
@@ -118,8 +115,8 @@ def card(
         content.append(suggestion_line(item))
         content += row(*_suggestion_buttons(item))
     buttons = _buttons(record, may_write=may_write, may_approve=may_approve)
-    menu = _menu(_other_buttons(record, sig_id, may_write=may_write))
-    return Post.of(head, content, ActionsBlock(elements=[*buttons, menu]))
+    others = _other_buttons(record, sig_id, may_write=may_write)
+    return Post.of(head, content, menus.controls(buttons, others))
 
 
 def suggestion_line(feedback: MinutesFeedback, limit: int = _MAX_EXCERPT) -> str:
@@ -198,27 +195,6 @@ def _other_buttons(
     if len(record.versions) > 1 or record.is_withdrawn:
         yield button("Versions", VERSIONS, value)
     yield button("Create canvas", CANVAS, value)
-
-
-def _menu(buttons: Iterable[ButtonElement]) -> StaticSelectElement:
-    """Return a menu whose options stand for buttons."""
-    options = [
-        option(f"{each['action_id']} {each['value']}", each["text"]["text"])
-        for each in map(ButtonElement.to_dict, buttons)
-    ]
-    return StaticSelectElement(action_id=MORE, placeholder="More", options=options)
-
-
-def chosen_button(value: str) -> dict[str, str]:
-    """Return the button that an option of the menu stands for.
-
-    Raises:
-        MalformedValueError: The menu has no such option.
-    """
-    action_id, _, own = value.partition(" ")
-    if action_id not in _IN_MENU:
-        raise MalformedValueError("not in the menu")
-    return {"action_id": action_id, "value": own}
 
 
 def _feedback_buttons(record: MinutesSource) -> Iterator[ButtonElement]:

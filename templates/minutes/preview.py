@@ -258,7 +258,8 @@ def _warnings(view: NotesPreview) -> Iterator[str]:
     if view.has_withdrawn_edits:
         yield (
             "This meeting's minutes were withdrawn. Edits to them aren't included. To "
-            "keep those, open the minutes and restore them under *Versions* first."
+            "keep those, open the minutes and restore them first, with *Versions* "
+            "under *More*."
         )
     dropped = [i for i in draft.items if i.kind is NotesItemKind.WITHDRAW]
     if dropped and not draft.is_edit:  # they may be on a later page

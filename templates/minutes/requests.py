@@ -4,6 +4,7 @@ from slack_sdk.models.blocks import ButtonElement
 
 from bot.domain.meetings import Meeting, MinutesStatus
 from bot.domain.meetings.reminders import MissingMinutes
+from templates.common import menus
 from templates.common.messages import Post, button, paragraph
 from templates.common.text import mrkdwn
 from templates.common.words import long_date
@@ -48,7 +49,7 @@ def minutes_request(missing: MissingMinutes) -> Post:
     buttons.append(button("No minutes needed", WAIVE, value))
     if meeting.is_upcoming or meeting.is_assumed_held:
         buttons.append(button("It didn't take place", NOT_HELD, value))
-    return paragraph(text, *buttons)
+    return Post.of(text, menus.controls(buttons))
 
 
 def waived(sig_id: int, meeting: Meeting) -> Post:

@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from bot.domain.common.permissions import Permission
 from bot.domain.group.models import Sig
-from templates.common import buttons
+from templates.common import buttons, menus
 from templates.common.forms import note
 from templates.common.messages import Post, fallback_text, section
 from templates.common.text import mrkdwn
@@ -19,7 +19,6 @@ _TOPICS = {
     "/whitepaper": "White paper",
     "/sig": "Group",
 }
-# Slack needs a different action id for each button in a row.
 TOPIC_ACTIONS = {f"help_topic_{command[1:]}": command for command in _TOPICS}
 
 
@@ -82,17 +81,17 @@ def for_role(sig: Sig, allowed: Collection[Permission]) -> Post:
     jobs = [job for job in _JOBS if job.needs is None or job.needs in allowed]
     lines = {job: f"{job.description}: `{job.command}`" for job in jobs[:_MAX_JOBS]}
     head = f"*What you can do in {mrkdwn(sig.name)}*"
+    topics = (
+        buttons.button(_TOPICS[command], action_id, sig.id)
+        for action_id, command in TOPIC_ACTIONS.items()
+    )
     return Post.of(
         head,
         (
             section(line, buttons.command_button(job.label, job.command, sig.id))
             for job, line in lines.items()
         ),
-        "For all commands, choose a topic:",
-        (
-            buttons.button(_TOPICS[command], action_id, sig.id)
-            for action_id, command in TOPIC_ACTIONS.items()
-        ),
+        menus.list_row("All commands", "Choose a topic", topics),
         note("You can also send me a message in your own words."),
         text=fallback_text(head, *lines.values()),
     )

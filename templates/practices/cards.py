@@ -18,6 +18,7 @@ from bot.domain.practices.models import DECIDED, REMOVED, PracticeEvent
 from bot.domain.practices.reopening import REOPENING_EVENTS
 from bot.domain.practices.short_form import place_of
 from bot.domain.practices.validation import missing_fields
+from templates.common import menus
 from templates.common.forms import note
 from templates.common.messages import (
     Content,
@@ -114,29 +115,31 @@ def card(
 
 def _actions(
     practice: Practice, events: Collection[PracticeEvent], *, has_reviewers: bool
-) -> list[ButtonElement]:
-    actions = [button("Read in full", practice_buttons.READ, practice)]
+) -> Content:
+    actions = []
+    if PracticeEvent.RULE in events:
+        actions += practice_buttons.approval(practice)
+    actions.append(button("Read in full", practice_buttons.READ, practice))
+    if has_reviewers and {PracticeEvent.TAKE_UP, PracticeEvent.ASK} & {*events}:
+        actions.append(button("Review", practice_buttons.REVIEW, practice))
     if _EDIT_EVENTS & {*events}:
         actions.append(practice_buttons.edit(practice))
-    if practice.revision > 1:
-        actions.append(practice_buttons.compare(practice))
     if PracticeEvent.SUBMIT in events and practice.number:
         actions.append(
             button("Add missing details", practice_buttons.COMPLETE, practice)
         )
-    if has_reviewers and {PracticeEvent.TAKE_UP, PracticeEvent.ASK} & {*events}:
-        actions.append(button("Review", practice_buttons.REVIEW, practice))
-    return actions + _decisions(practice, events, has_reviewers=has_reviewers)
+    if practice.revision > 1:
+        actions.append(practice_buttons.compare(practice))
+    more = _decisions(practice, events, has_reviewers=has_reviewers)
+    return menus.controls(actions, more)
 
 
 def _decisions(
     practice: Practice, events: Collection[PracticeEvent], *, has_reviewers: bool
 ) -> list[ButtonElement]:
     actions = []
-    if PracticeEvent.RULE in events:
-        if has_reviewers:
-            actions.append(button("View reviews", practice_buttons.REVIEWS, practice))
-        actions += practice_buttons.approval(practice)
+    if PracticeEvent.RULE in events and has_reviewers:
+        actions.append(button("View reviews", practice_buttons.REVIEWS, practice))
     if PracticeEvent.REJECT in events:
         actions.append(button("Reject", practice_buttons.REJECT, practice))
     if PracticeEvent.SUPERSEDE in events:

@@ -108,7 +108,8 @@ class PracticeModalState(ModalState):
     another in the same modal. ``team`` and ``zone`` come from the Slack account of a
     user who has not joined yet. ``call_id`` is the survey that the practice answers.
     ``draft`` keeps the autosaved edits of a stored draft apart from a new practice,
-    and ``saves`` from what this modal has already stored.
+    and ``saves`` from what this modal has already stored. ``is_edit`` marks the short
+    form of a practice that has been submitted.
     """
 
     nonce: Annotated[str, StateKey("n")] = ""
@@ -124,6 +125,7 @@ class PracticeModalState(ModalState):
     call_id: Annotated[int | None, StateKey("l")] = None
     draft: Annotated[str | None, StateKey("o")] = None
     saves: Annotated[int, StateKey(SAVES)] = 0
+    is_edit: Annotated[bool, StateKey("x")] = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

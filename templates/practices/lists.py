@@ -13,6 +13,7 @@ from bot.domain.common.text import normalise, normalise_line
 from bot.domain.common.words import is_query
 from bot.domain.practices import LIMITS, Practice, PracticeContent
 from bot.domain.practices.filters import PracticeFilters
+from bot.domain.practices.models import DECIDED
 from templates.common import pagination
 from templates.common.button_values import read_number, read_text
 from templates.common.messages import (
@@ -30,7 +31,6 @@ from templates.practices.labels import country
 
 BEFORE, AFTER = pagination.paging_action_ids("practice")
 _TITLE_LIMIT = 300
-_DETAILS_LIMIT = 200
 _FALLBACK_LIMIT = 4000
 SEARCH_BEFORE = "practice_search_before"
 SEARCH_AFTER = "practice_search_after"
@@ -47,7 +47,7 @@ def listing(
     filters: PracticeFilters,
     *,
     total: int,
-    themes: Mapping[str, str],
+    themes: Mapping[str, str] | None = None,  # noqa: ARG001 - a released argument
     offset: int = 0,
 ) -> Post:
     """List one page of the filtered practices; ``total`` is the unfiltered count."""
@@ -65,7 +65,7 @@ def listing(
     page = pagination.ListPage(practices, offset)
     scope = f" of {total}: {criteria}" if criteria else ""
     head = f"*{formatting.practice_count(count)}*{scope}{page.range_text}."
-    rows = [_row(practice, themes) for practice in page.entries]
+    rows = [_row(practice) for practice in page.entries]
     paging = page.buttons(
         "practice",
         lambda start: json.dumps({"f": filters.text, "o": start}, ensure_ascii=False),
@@ -108,20 +108,15 @@ def suggestion(practice: Practice | None, *, waiting: int) -> Post:
     return paragraph(text, practice_buttons.read(practice))
 
 
-def _row(practice: Practice, themes: Mapping[str, str]) -> SectionBlock:
-    labels = [themes.get(slug, slug) for slug in practice.content.themes]
-    parts = [practice.cluster_name or "", ", ".join(labels)]
-    details = truncate(
-        mrkdwn(" · ".join(part for part in parts if part)), _DETAILS_LIMIT
-    )
-    return section(
-        f"{_line(practice)}\n{details}".rstrip(), practice_buttons.open_button(practice)
-    )
+def _row(practice: Practice) -> SectionBlock:
+    return section(_line(practice), practice_buttons.open_button(practice))
 
 
 def _line(practice: Practice) -> str:
+    """Return the title and country, and the status unless it has been accepted."""
     where = mrkdwn(country(practice.content.country))
-    return f"*{practice.ref}* {_title(practice)} — {where}, {practice.status.word}"
+    status = "" if practice.status in DECIDED else f", {practice.status.word}"
+    return f"*{practice.ref}* {_title(practice)} ({where}{status})"
 
 
 def _title(practice: Practice) -> str:

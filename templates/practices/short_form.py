@@ -89,10 +89,11 @@ def view(
     drafts: Sequence[Practice] = (),
     contact_details: Mapping[str, Sequence[str]] | None = None,
     omissions: Sequence[str] = (),
+    requests: Sequence[str] = (),
 ) -> View:
     """Return the form; ``details`` holds other fields extracted from a text or file.
 
-    ``omissions`` say what was left out of that file.
+    ``omissions`` say what was left out of that file, and ``requests`` what to change.
     """
     contacts = dict.fromkeys(chain.from_iterable((contact_details or {}).values()))
     contacts_text = truncate(", ".join(map(mrkdwn, contacts)), _CONTACTS_LIMIT)
@@ -100,10 +101,11 @@ def view(
     blocks = (
         _CONTACT_DETAILS.format(contacts_text, audience) if contacts else "",
         _omissions_note(omissions),
+        [f"*Requested changes:* {mrkdwn(text)}" for text in requests],
         draft_picker(drafts),
         _inputs(idea),
         _details(details) if details else None,
-        _permission(idea, licence),
+        None if state.is_edit else _permission(idea, licence),
         row(button("More questions", MORE), block_id="idea_actions"),
     )
     return ExpandableModal(_modal(IDEA, state, blocks))
@@ -138,7 +140,9 @@ def newcomer_view(
 
 
 def _modal(callback_id: str, state: PracticeModalState, blocks: Content) -> View:
-    form = modal(callback_id, state, blocks, title="Share a practice", submit="Share")
+    title = f"Edit P-{state.number}" if state.is_edit else "Share a practice"
+    submit = "Save" if state.is_edit else "Share"
+    form = modal(callback_id, state, blocks, title=title, submit=submit)
     return requirements.require_if(
         form, result=sentence_menus.nothing_chosen("evidence")
     )

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from slack_sdk.models.blocks import Block, ButtonElement
+from slack_sdk.models.blocks import ButtonElement
 
 from bot.domain.recommendations import Recommendation, RecommendationStatus
 from bot.domain.recommendations.rounds import (
@@ -12,7 +12,7 @@ from bot.domain.recommendations.rounds import (
     Stance,
     fingerprint,
 )
-from templates.common import pagination
+from templates.common import menus, pagination
 from templates.common.button_values import read_number, read_text
 from templates.common.forms import pack_metadata
 from templates.common.messages import (
@@ -22,7 +22,6 @@ from templates.common.messages import (
     fallback_text,
     paragraph,
     read_value,
-    row,
     section,
     truncate_list,
 )
@@ -102,13 +101,13 @@ def card(view: RecommendationView) -> Post:
     record = view.record
     head = heading(view.record)
     awaits_chair = record.is_open and not (record.round or view.may_decide)
+    replies = _reply_buttons(record) if view.may_answer else []
     return Post.of(
         "\n".join([head, *_detail_lines(view)]),
         _OUTDATED_REPLIES if _is_unconsulted(record) else "",
         "\n".join(_reply_lines(view)) if record.round else "",
         _NOT_CONSULTED if awaits_chair else "",
-        _reply_buttons(record) if view.may_answer else None,
-        _action_buttons(view),
+        menus.controls([*replies, *_action_buttons(view)]),
         text=head,
     )
 
@@ -396,15 +395,12 @@ def _deadline_line(view: RecommendationView) -> str:
     return f"Consultation round {consultation.number} has closed."
 
 
-def _reply_buttons(record: RecommendationRecord) -> list[Block]:
+def _reply_buttons(record: RecommendationRecord) -> list[ButtonElement]:
     value = _value(record, w=fingerprint(record))
     labels = {stance: stance.word for stance in Stance} | {Stance.OBJECT: "Object…"}
-    return row(
-        *(
-            button(word, STANCE_ACTIONS[stance], value)
-            for stance, word in labels.items()
-        )
-    )
+    return [
+        button(word, STANCE_ACTIONS[stance], value) for stance, word in labels.items()
+    ]
 
 
 def _action_buttons(view: RecommendationView) -> Iterator[ButtonElement]:

@@ -21,7 +21,7 @@ from bot.domain.scheduling.agendas import (
     StandingItemKind,
 )
 from templates.actions.formatting import buttons_for_all, by_task, carried
-from templates.common import forms, pagination
+from templates.common import forms, menus, pagination
 from templates.common.button_values import ButtonValue
 from templates.common.expandable import ExpandableModal
 from templates.common.forms import RecordModalState
@@ -103,7 +103,8 @@ def listing(agenda: Agenda, *, offset: int = 0, notice: str = "") -> Post:
             item_id=item.id, version=item.version, offset=page.first
         )
         buttons = _buttons(agenda, item, value)
-        content += [lines[-1], row(*buttons, block_id=f"agenda_{item.id}")]
+        label = "Decide" if item.state is AgendaState.PROPOSED else "Change"
+        content += menus.list_row(lines[-1], label, buttons)
     if not (page.total or agenda.standing):
         invitation = "No agenda items yet. Be the first to propose one."
         content.append(invitation if agenda.is_open else "No agenda items.")
@@ -128,8 +129,8 @@ def _shared_actions(agenda: Agenda) -> Iterator[Content]:
     for copies in by_task(actions)[:_TITLES]:
         owners = {copy.owner for copy in copies}
         if agenda.may_order and len(owners) == len(copies) > 1:
-            yield _action(copies)
-            yield row(*buttons_for_all(agenda.sig_id, [copy.number for copy in copies]))
+            buttons = buttons_for_all(agenda.sig_id, [copy.number for copy in copies])
+            yield menus.list_row(_action(copies), "Update", buttons)
 
 
 def saved(agenda: Agenda) -> Post:

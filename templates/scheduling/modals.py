@@ -14,7 +14,7 @@ from bot.domain.common.records import LabelledEnum
 from bot.domain.meetings import Meeting
 from bot.domain.meetings import holidays as holiday_rules
 from bot.domain.meetings.models import MeetingFormat
-from bot.domain.meetings.recurrence import OnHoliday, Series
+from bot.domain.meetings.recurrence import DEFAULT_AHEAD, OnHoliday, Series
 from bot.domain.meetings.reminders import DEFAULT_LEAD_TIMES
 from bot.domain.scheduling import planning
 from bot.domain.scheduling.planning import Repeats, SeriesScope
@@ -110,7 +110,7 @@ def series_modal(state: MeetingModalState) -> View:
         "won't change."
     )
     blocks = (intro, _details(state.typed), _recurrence_inputs(state.typed))
-    meta = state.meta(["reason", "ahead"])
+    meta = state.meta(["reason"])
     view = forms.modal(RULE, meta, blocks, title="Edit series", submit="Preview")
     return ExpandableModal(view, Meeting, Series)
 
@@ -333,6 +333,14 @@ def _recurrence_inputs(values: FormValues) -> list[Block]:
         ),
         *forms.multi_select(
             "reminders", "Reminders in the channel", lead_times, reminded
+        ),
+        forms.number(
+            "ahead",
+            "Meetings to schedule in advance",
+            value_of("ahead") or str(DEFAULT_AHEAD),
+            low=planning.AHEAD_RANGE[0],
+            high=planning.AHEAD_RANGE[1],
+            hint="When one ends, I'll schedule another.",
         ),
     ]
 

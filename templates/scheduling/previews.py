@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable, Mapping
 
-from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
 
 from bot.domain.common.form_input import FormReader
@@ -10,13 +9,13 @@ from bot.domain.common.places.zones import ClockShift, ZonedTime, local_times, p
 from bot.domain.meetings import MeetingStatus
 from bot.domain.meetings.recurrence import Series
 from bot.domain.meetings.reminders import lacks_link
-from bot.domain.scheduling.planning import AHEAD_RANGE, REASON_LIMIT, Schedule
+from bot.domain.scheduling.planning import REASON_LIMIT, Schedule
 from bot.domain.scheduling.recurrence import Occurrence, OccurrenceOutcome
 from bot.domain.scheduling.views import SeriesChange
 from templates.common import forms
-from templates.common.messages import Content, fallback_text
+from templates.common.messages import Content, fallback_text, pack_lines
 from templates.common.text import mrkdwn, safe_url, truncate
-from templates.common.words import MONTHS, WEEKDAYS, count, sentence_case
+from templates.common.words import MONTHS, WEEKDAYS, sentence_case
 from templates.common.words import series as join_words
 from templates.meetings import formatting as meeting_formatting
 from templates.scheduling.messages import NO_LINK
@@ -47,7 +46,7 @@ def schedule_preview(state: MeetingModalState, preview: Schedule) -> View:
         note = forms.text("reason", "Note to attendees", reason, limit=REASON_LIMIT)
         blocks += [_occurrence(preview.occurrences[0], preview.people), note]
     else:
-        blocks += [*_dates(preview.series, preview), _ahead(state, preview.series)]
+        blocks += _dates(preview.series, preview)
     return _modal(PREVIEW, state, blocks)
 
 
@@ -59,7 +58,6 @@ def series_change_preview(state: MeetingModalState, preview: SeriesChange) -> Vi
         _STALE if preview.is_stale else "",
         _dates(preview.series, preview),
         fallback_text(*_effects(preview), limit=_LIST),
-        _ahead(state, preview.series),
     )
 
 
@@ -85,9 +83,8 @@ def _dates(series: Series, preview: Schedule | SeriesChange) -> Iterable[Content
         )
     meeting = sum(slot.moment is not None for slot in preview.occurrences)
     heading = "Next meeting" if meeting == 1 else f"Next {meeting} meetings"
-    yield f"*{heading}*, with members' local times:"
-    for slot in preview.occurrences[:_MAX_DATES]:
-        yield _occurrence(slot, preview.people)
+    lines = _date_lines(preview.occurrences[:_MAX_DATES], preview.people)
+    yield pack_lines([f"*{heading}*", *lines])
     if any(slot.outcome is OccurrenceOutcome.ASKS for slot in preview.occurrences):
         yield forms.note(
             "I'll ask you about each public holiday when that meeting is scheduled."
@@ -119,21 +116,22 @@ def _effects(preview: SeriesChange) -> Iterable[str]:
         )
 
 
-def _ahead(state: MeetingModalState, series: Series) -> Block:
-    low, high = AHEAD_RANGE
-    value = state.typed.get("ahead")
-    return forms.number(
-        "ahead",
-        "How many meetings should be scheduled in advance?",
-        str(value or series.ahead),
-        low=low,
-        high=high,
-        hint=(
-            "These have an agenda and are open for replies. When one ends, I'll "
-            "schedule another."
-        ),
-        required=True,
-    )
+def _date_lines(
+    occurrences: Iterable[Occurrence], people: Mapping[str, int]
+) -> Iterable[str]:
+    """Yield the dates, with the members' local times at first and when they change."""
+    previous = ""
+    for slot in occurrences:
+        if slot.moment is None:
+            yield _occurrence(slot, people)
+            continue
+        line = f"• {meeting_formatting.day(slot.moment.starts_local.date())}"
+        times = _local_times_line(slot.moment, people)
+        if times != previous:
+            line += f" ({times or 'the same time for everyone'})"
+        previous = times
+        yield line
+        yield from (f":warning: {warning}" for warning in _warnings(slot, slot.moment))
 
 
 def _occurrence(occurrence: Occurrence, people: Mapping[str, int]) -> str:
@@ -182,11 +180,13 @@ def _warnings(occurrence: Occurrence, moment: ZonedTime) -> Iterable[str]:
 
 
 def _local_times_line(moment: ZonedTime, people: Mapping[str, int]) -> str:
-    """Return the members' local times, such as "Tallinn 15:00 (3 people)"."""
-    parts = []
+    """Return the members' other local times, such as "15:00 in Riga and Tallinn"."""
+    places: dict[str, list[str]] = {}
     for entry in local_times(moment.starts_at, people):
-        total = count(entry.people, "person", "people")
+        if entry.local == moment.starts_local:
+            continue
         other_day = entry.local.date() != moment.starts_local.date()
-        name = f" {WEEKDAYS[entry.local.weekday()]}" if other_day else ""
-        parts.append(f"{place_of(entry.zone)}{name} {entry.local:%H:%M} ({total})")
+        day = f"{WEEKDAYS[entry.local.weekday()]} " if other_day else ""
+        places.setdefault(f"{day}{entry.local:%H:%M}", []).append(place_of(entry.zone))
+    parts = [f"{time} in {join_words(names)}" for time, names in places.items()]
     return truncate(mrkdwn(" · ".join(parts)), _PLACES)

@@ -6,7 +6,7 @@ from slack_sdk.models.blocks import Block, ButtonElement
 
 from bot.domain.common.text import normalise_line
 from bot.domain.surveys import Survey, SurveyView
-from templates.common import pagination
+from templates.common import menus, pagination
 from templates.common.button_values import ButtonValue
 from templates.common.messages import (
     Confirm,
@@ -105,7 +105,7 @@ def card(view: SurveyView) -> Post:
     answers: Content = f"Your cluster's answer: {_own_answer(view)}" if view.own else ""
     if view.may_lead or not view.is_open or view.survey.is_for_practices:
         answers = _result_lines(view)
-    return Post.of(head, answers, _buttons(view))
+    return Post.of(head, answers, menus.controls(_buttons(view)))
 
 
 def listing(views: Sequence[SurveyView], *, offset: int = 0) -> Post:

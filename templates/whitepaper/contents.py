@@ -19,7 +19,7 @@ from bot.domain.whitepaper.contents import (
     PaperContents,
     RecordMove,
 )
-from templates.common import forms, pagination
+from templates.common import forms, menus, pagination
 from templates.common.button_values import ButtonValue
 from templates.common.forms import ModalState, StateKey
 from templates.common.messages import (
@@ -121,9 +121,8 @@ def contents_list(
     lines = [_line(row, is_first=row is page.entries[0]) for row in page.entries]
     body: list[Content] = []
     for line, row in zip(lines, page.entries, strict=True):
-        body.append(line)
-        if contents.may_change:
-            body.append(_row_buttons(row, contents.sig_id, page.first))
+        buttons = _row_buttons(row, contents.sig_id, page.first)
+        body += menus.list_row(line, "Change", buttons if contents.may_change else ())
     return Post.of(
         mrkdwn(notice),
         head,

@@ -15,7 +15,7 @@ from bot.domain.whitepaper.outline import (
     SectionSettings,
 )
 from bot.domain.whitepaper.sections import TITLE_LIMIT, StoredSection, next_states
-from templates.common import forms, pagination
+from templates.common import forms, menus, pagination
 from templates.common.button_values import ButtonValue
 from templates.common.forms import RecordModalState
 from templates.common.messages import (
@@ -187,7 +187,7 @@ def section_card(
         head += f"\n:speech_balloon: Comments waiting for a reply: {open_comments}"
     management = _management_buttons(card, position, is_leader=outline.may_change)
     return Post.of(
-        head, row(*_text_buttons(card)), management, text=fallback_text(head)
+        head, menus.controls(_text_buttons(card), management), text=fallback_text(head)
     )
 
 

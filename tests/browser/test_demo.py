@@ -208,7 +208,7 @@ def test_home_tab_shows_upcoming_sample_records(sign_in):
     member.get_by_role("link", name="Home").click()
 
     home = member.locator("#main")
-    expect(home.get_by_text("M-13: Drafting call")).to_be_visible()
+    expect(home.get_by_text("M-12: Monthly meeting")).to_be_visible()
     expect(home.get_by_text("Poll 1: Workshop")).to_be_visible()
     home.get_by_role("button", name="Attending", exact=True).click()
     home.get_by_role("button", name="More").click()
@@ -288,7 +288,7 @@ def test_person_without_slack_joins_through_mailbox(sign_in, new_tab):
     olga.goto(dialog.get_by_role("link").first.get_attribute("href"))
     olga.get_by_role("button").first.click()
 
-    expect(dialog.get_by_role("heading", name="Drafting call").first).to_be_visible()
+    expect(dialog.get_by_role("heading", name="Monthly meeting").first).to_be_visible()
 
 
 def test_skipping_days_sends_due_reminder(sign_in):
@@ -301,7 +301,7 @@ def test_skipping_days_sends_due_reminder(sign_in):
         before = today.inner_text()
         chair.get_by_role("button", name="Skip to next day").click()
         expect(today).not_to_have_text(before)
-        if find_message(chair, "Reminder: M-13").count():
+        if find_message(chair, "Reminder: M-12").count():
             break
 
-    expect(find_message(chair, "Reminder: M-13")).to_be_visible()
+    expect(find_message(chair, "Reminder: M-12")).to_be_visible()

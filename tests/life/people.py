@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from bot.playground.people.interactions import blocks_of
 from bot.playground.schema import elements
-from templates.minutes.messages import MORE
+from templates.common.menus import MORE
 
 from life import forms
 from life.events import MARKER, Output, file_text
@@ -179,7 +179,8 @@ class SlackPerson(Person):
         surface, block_id, action_id, value, label = self.group.pick(matches)
         if action_id == MORE:  # its options stand for buttons
             return self.do(
-                f"chooses [{label}]", lambda: self.client.choose(surface, MORE, label)
+                f"chooses [{label}]",
+                lambda: self.client.press(surface, label, block_id=block_id),
             )
         return self.do(
             f"presses [{label}] ({action_id} {value})",

@@ -4,13 +4,14 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from datetime import date
 from typing import Any
 
-from slack_sdk.models.blocks import InputBlock
+from slack_sdk.models.blocks import ActionsBlock, InputBlock
 from slack_sdk.models.views import View
 
 from bot.domain.group.clusters import Cluster, Theme
 from bot.domain.group.models import DEFAULT_LICENCE, Sig
 from bot.domain.group.settings import STEPS, SettingsValues
 from bot.domain.matching import Offer
+from bot.domain.meetings import Meeting
 from bot.domain.overview.reports import YearReport
 from bot.domain.practices.models import Practice, PracticeEvent
 from bot.domain.practices.short_form import ShortFormAnswers
@@ -25,6 +26,7 @@ from templates.common.text import mrkdwn
 from templates.group import modals as group_modals
 from templates.matching import offers
 from templates.matching.messages import practice_offers
+from templates.meetings import calendars as calendar_views
 from templates.overview import conversation, report_charts
 from templates.practices import cards, short_form
 from templates.practices.form import PracticeModalState
@@ -151,3 +153,9 @@ is_last = property(lambda form: form.step == len(STEPS))
 def report_chart(report: YearReport) -> bytes:
     """Return a PNG chart of the group's activity by quarter."""
     return report_charts.by_quarter(report).content
+
+
+def calendar_block(meeting: Meeting) -> ActionsBlock:
+    """Return *Add to my calendar* in a row of its own."""
+    add = calendar_views.add_button(meeting)
+    return ActionsBlock(block_id=f"calendar_{meeting.id}", elements=[add])

@@ -129,13 +129,17 @@ class OpenActions:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ActionList:
-    """A filtered list of action items. ``today`` is in the group's time zone."""
+    """A filtered list of action items. ``today`` is in the group's time zone.
+
+    ``closable`` are the numbers of those that the reader may mark as done.
+    """
 
     actions: Sequence[ActionView]
     filters: ActionFilter
     today: date
     sig_id: int
     cluster: str = ""
+    closable: frozenset[int] = frozenset()
 
     @property
     def open_actions(self) -> OpenActions:

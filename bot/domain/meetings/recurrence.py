@@ -86,7 +86,7 @@ class Series:
     on_holiday: Annotated[OnHoliday, EnumField(OnHoliday), FormOptions(again=True)] = (
         OnHoliday.SKIP
     )
-    ahead: Annotated[int, IntegerField(1, 12)] = DEFAULT_AHEAD
+    ahead: Annotated[int, IntegerField(1, 12), FormOptions()] = DEFAULT_AHEAD
     reminder_minutes: Annotated[
         tuple[int, ...] | None,
         IntegerList(0, _MAX_LEAD_TIME),

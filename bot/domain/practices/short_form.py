@@ -1,5 +1,6 @@
 """The short practice form: title, description, place, result and consent."""
 
+from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import dataclass, replace
 
@@ -170,6 +171,17 @@ def missing_answers(content: PracticeContent) -> list[str]:
     names = ["title"] if needs_title(content) else []
     names += [_INPUTS[name] for name in missing_fields(content) if name != "title"]
     return names
+
+
+def fits_short_form(content: PracticeContent) -> bool:
+    """Whether the short form can edit it: its input for the result is plain text."""
+    result = readable_text(content, "evidence")
+    return document_of(content, "evidence") == plain_document(result)
+
+
+def by_input(problems: Mapping[str, str]) -> dict[str, str]:
+    """Return the errors of a practice's fields under the short form's names."""
+    return {_INPUTS.get(name, name): message for name, message in problems.items()}
 
 
 def is_ready_to_print(content: PracticeContent) -> bool:

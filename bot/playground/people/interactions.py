@@ -155,7 +155,7 @@ class Interactor(Viewer):
         block_id: str | None = None,
         confirm: bool = True,
     ) -> ActionOutcome:
-        """Click a button or overflow option, identified by text or action id.
+        """Click a button, or else a menu's option, identified by text or action id.
 
         `value` and `block_id` distinguish buttons with the same name. `confirm` answers
         the confirmation dialog, if there is one.
@@ -167,6 +167,7 @@ class Interactor(Viewer):
             has_value = value in (None, (option or element).get("value"))
             if has_name and has_value and block_id in (None, block["block_id"]):
                 matches.append((block, element, option))
+        matches = matches or list(_menu_options(target, what, value, block_id))
         if len(matches) != 1:
             captions = [
                 _caption(element, option) for _block, element, option in buttons
@@ -387,6 +388,19 @@ def _buttons(target: Target) -> Iterator[Pressable]:
             yield from ((block, element, option) for option in choices(element))
         elif element["type"] not in SLOTS:
             yield block, element, None
+
+
+def _menu_options(
+    target: Target, what: str, value: str | None, block_id: str | None
+) -> Iterator[Pressable]:
+    """Yield the matching options, reading their values as "action_id value"."""
+    for block, element in elements(blocks_of(target)):
+        is_menu = element["type"] == "static_select" and block["type"] != "input"
+        if is_menu and block_id in (None, block["block_id"]):
+            for option in choices(element):
+                name, _, own = option["value"].partition(" ")
+                if what in (name, _caption(element, option)) and value in (None, own):
+                    yield block, element, option
 
 
 def _caption(element: Json, option: Json | None) -> str:

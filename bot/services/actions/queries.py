@@ -133,9 +133,15 @@ def related_to_section(work: UserUnitOfWork, *, key: str) -> RelatedRecords:
 def list_actions(work: UserUnitOfWork, *, filters: ActionFilter) -> ActionList:
     """Return the action items that match a filter. Guests only see their own."""
     listing = _filter_actions(work, filters)
-    if filters.is_mine or filters.cluster:
-        return listing
-    return replace(listing, actions=action_common.with_copies(work, listing.actions))
+    views = listing.actions
+    if not (filters.is_mine or filters.cluster):
+        views = action_common.with_copies(work, views)
+    # One click must not close the copies of all clusters.
+    single = [view for view in views if view.action.is_open and not view.copies]
+    closable = frozenset(
+        view.action.number for view in single if action_common.may_update(work, view)
+    )
+    return replace(listing, actions=views, closable=closable)
 
 
 @query(Permission.READ_ACTIONS)

@@ -106,7 +106,8 @@ def _require_not_moved(
             ref = target.meeting.ref
             raise InvalidTransitionError(
                 f"These notes have been moved to {ref}. To bring them back, open "
-                f"/meeting minutes {ref} and select Move to another meeting.",
+                f"/meeting minutes {ref} and select Move to another meeting "
+                "under More.",
                 next_step=f"/meeting minutes {ref}",
             )
 

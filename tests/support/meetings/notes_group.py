@@ -118,7 +118,7 @@ def select(person, message, label):
     elements = (each for block in message.blocks for each in block.get("elements", ()))
     options = (option for each in elements for option in each.get("options", ()))
     if any(option["text"]["text"] == label for option in options):
-        return person.choose(message, "minutes_more", label)
+        return person.choose(message, "more_menu", label)
     return person.press(message, label)
 
 

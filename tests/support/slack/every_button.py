@@ -189,7 +189,6 @@ def _unseen_buttons(sig_id):
         "home_join": "",
         "notes_finish": f"{sig_id}:1:1",
         **dict.fromkeys(ANSWERS, f"{sig_id}:token:0:status"),
-        "minutes_more": "minutes_versions 1:1",
         **{f"minutes_{name}": "1:1" for name in _IN_MINUTES_MENU},
         "members_claim_continue": f"{sig_id}:kept_request@ab",
         **dict.fromkeys(("digest_pause", "digest_stop", "digest_resume"), str(sig_id)),

@@ -60,6 +60,12 @@ export function composer(id, { inThread = false, commands = () => [] } = {}) {
     hideSuggestions();
   }
 
+  /** A log follows new messages only from its end, which is where the reply will be. */
+  function scrollToEnd() {
+    const log = byId(inThread ? "replies" : "messages");
+    log.scrollTop = log.scrollHeight;
+  }
+
   async function deliver(text, target) {
     const outcome = await perform("send", { text, thread_ts: inThread ? target.thread : null }, target);
     const isUnsent = !outcome.ok && [undefined, "cannot"].includes(outcome.error);
@@ -72,6 +78,7 @@ export function composer(id, { inThread = false, commands = () => [] } = {}) {
     if (!text) return;
     field.value = ""; // so that a second click sends nothing
     hideSuggestions();
+    scrollToEnd();
     const target = { ...route };
     const sending = queue.then(() => deliver(text, target)).then(() => {
       if (queue === sending) send.textContent = "Send";
@@ -82,6 +89,7 @@ export function composer(id, { inThread = false, commands = () => [] } = {}) {
   files.addEventListener("change", () => whileDisabled(send, async () => {
     const added = await encodeFiles(files.files);
     files.value = "";
+    scrollToEnd();
     if (added.length) await perform("upload", { files: added, thread_ts: inThread ? route.thread : null });
   }, "Sending…"));
   list.addEventListener("pointerdown", (event) => {
