@@ -221,6 +221,7 @@ def listing(action_list: ActionList, *, offset: int = 0, may_add: bool = False) 
         return Post.of(f"{_empty_text(action_list)} {hint}", new if may_add else None)
     page = pagination.ListPage(action_list.actions, offset)
     rows: list[Content] = []
+    details = []
     text = f"*{title}: {total}*{page.range_text}"
     is_alone = action_list.filters.is_mine and all(
         len(v.people) == 1 for v in action_list.actions
@@ -231,9 +232,15 @@ def listing(action_list: ActionList, *, offset: int = 0, may_add: bool = False) 
         action_id = action_formatting.DONE if may_close else action_formatting.SHOW
         button = action_formatting.button(action_id, view)
         rows.append(section(line, button, block_id=f"{LIST_ROW}{view.action.number}"))
-    if action_list.closable:
-        example = f"/action {page.entries[0].action.ref}"
-        rows.append(forms.note(f"To view or change one: `{example}`"))
+        if may_close:
+            ref = view.action.ref
+            details.append(
+                action_formatting.button(
+                    action_formatting.SHOW, view, text=f"View {ref}"
+                )
+            )
+    if details:
+        rows += menus.list_row("Details and changes", "View", details)
     paging = page.buttons("action", partial(_page_value, action_list))
     return Post.of(text + _warnings(action_list.open_actions), rows, paging, text=text)
 

@@ -224,7 +224,10 @@ def _by_task(command: str, lines: Sequence[HelpLine]) -> list[str]:
     for line in lines:
         matches = (task for task in tasks if _subcommand(line) in tasks[task].split())
         groups[next(matches, first)].append(_format_line(line))
-    return ["\n".join([f"*{task}*", *own]) for task, own in groups.items() if own]
+    texts = []
+    for task, own in groups.items():
+        texts += pack_lines([f"*{task}*", *own]) if own else []
+    return texts
 
 
 def _format_line(line: HelpLine) -> str:

@@ -160,7 +160,7 @@ def note_changed(note: Note, record: MinutesSource) -> Post:
         return CHANGED
     return paragraph(
         f"The note has been updated, but the minutes of {record.meeting.ref} still "
-        "have its earlier text. To change that, open them and select *Edit* or "
+        "have its earlier text. To change that, open them and select *Correct* or "
         "*Suggest a correction*.",
         minutes_button(record.meeting.number),
     )

@@ -210,3 +210,16 @@ def test_earlier_messages_load_on_request(visit, slack):
     tab.get_by_role("button", name="Show earlier messages").click()
 
     expect(messages(tab)).to_have_count(130)
+
+
+def test_page_scrolls_to_reply_to_own_command(visit, slack):
+    for number in range(40):
+        slack.person("UCHAIR").say("CSIG", f"Message {number}")
+    tab = visit("UCHAIR", "CSIG")
+    expect(messages(tab)).to_have_count(40)
+    tab.evaluate("document.fonts.ready.then(() => null)")
+    messages(tab).first.scroll_into_view_if_needed()
+
+    send(tab, "/ask")
+
+    expect(messages(tab).get_by_role("button", name="Accept")).to_be_in_viewport()

@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from bot.playground.people.interactions import blocks_of
 from bot.playground.schema import elements
-from templates.common.menus import MORE
+from templates.common.menus import MORE, as_button
 
 from life import forms
 from life.events import MARKER, Output, file_text
@@ -177,11 +177,6 @@ class SlackPerson(Person):
         if not matches:
             return self
         surface, block_id, action_id, value, label = self.group.pick(matches)
-        if action_id == MORE:  # its options stand for buttons
-            return self.do(
-                f"chooses [{label}]",
-                lambda: self.client.press(surface, label, block_id=block_id),
-            )
         return self.do(
             f"presses [{label}] ({action_id} {value})",
             lambda: self.client.press(
@@ -211,10 +206,13 @@ def _buttons(surface):
             or element.get("action_id") == MORE
         ):
             for option in element.get("options", [element]):
+                button = element | option
+                if element["action_id"] == MORE:
+                    button = as_button(option)
                 yield Button(
                     surface,
                     block["block_id"],
-                    element["action_id"],
-                    option.get("value"),
-                    option["text"]["text"],
+                    button["action_id"],
+                    button.get("value"),
+                    button["text"]["text"],
                 )

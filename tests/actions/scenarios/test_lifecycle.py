@@ -250,3 +250,22 @@ def test_export_is_sent_by_direct_message(slack, convenor, people):
     slack.wait_until(lambda: dms(member, "as CSV and JSON"))
 
     assert slack.complaints == []
+
+
+def test_list_offers_done_only_to_those_who_may_close(slack, convenor, people):
+    member, other, chair, _ = people
+    create_action(slack, chair, "@member write the letter by 24 November")
+    theirs = run_command(slack, other, "/action", "list", "Open actions")
+    own = run_command(slack, member, "/action", "list", "Open actions")
+
+    member.press(own, "Done")
+
+    slack.wait_until(
+        lambda: any(
+            m.ephemeral and "action_reopen" in str(m.blocks)
+            for m in member.messages(CHANNEL)
+        )
+    )
+    assert action_rows(convenor)[0].status == "done"
+    assert messages_with(member, CHANNEL, "Open actions")
+    assert "action_done" not in str(theirs.blocks)

@@ -29,6 +29,11 @@ def test_sample_opens_without_warnings_or_findings(new_demo_folder):
 
         assert "nothing to fix" in check.text
         assert chair.direct_messages() == []
+        assert "no minutes" not in str(stage.person("USECRETARIAT").direct_messages())
+        chair.command("/action", "list", channel=CHANNEL)
+        assert ":warning:" not in str(stage.ephemeral(chair, "Open actions").blocks)
+        paper = stage.paper.with_suffix(".md").read_text("utf-8")
+        assert paper.lower().count("endorsed by") == 1
 
 
 def test_empty_demo_has_guest_and_email(new_demo_folder):

@@ -260,8 +260,7 @@ def test_chair_edit_is_printed_without_approval(day):
     day.direct_message(day.bruno, "has been accepted")
 
     day.type(day.chair, "/practice", "edit P-1")
-    day.submit(day.chair, "practice_step_1", {"title": "Calls after discharge"})
-    day.submit(day.chair, "practice_step_2", {})
+    day.submit(day.chair, "practice_idea", {"title": "Calls after discharge"})
 
     day.direct_message(day.bruno, "An editor has updated", "will use the new text")
     day.type(day.chair, "/whitepaper", "draft")

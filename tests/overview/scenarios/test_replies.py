@@ -2,7 +2,7 @@
 
 import pytest
 
-from support.slack.forms import messages_with, share_practice
+from support.slack.forms import messages_with, open_more_questions, share_practice
 
 pytestmark = pytest.mark.extended
 
@@ -81,6 +81,7 @@ def test_long_practice_is_readable_in_full(slack, convenor):
     slack.wait_until(lambda: messages_with(member, CHANNEL, "has been submitted"))
     member.command("/practice", "edit P-1", channel=CHANNEL)
     slack.wait_until(lambda: member.view is not None)
+    open_more_questions(slack, member)
     member.fill(long)
     assert member.submit().errors == {}
     assert member.submit().errors == {}

@@ -97,3 +97,12 @@ def test_role_help_is_a_handful_of_working_commands(role):
     for command, word in commands:
         usable = HELP.show(command, allowed(role)).text
         assert f"`{command} {word}".strip() in usable or word == "new"
+
+
+def test_full_help_ends_with_side_features():
+    text = HELP.show("/sig", allowed(Role.CHAIR)).text
+
+    _, last = text.split("*Networks, funding, offers and mergers*")
+
+    words = {*re.findall(r"^`/sig (\w+)", last, re.MULTILINE)}
+    assert words == {"networks", "funding", "offer", "match", "contacts", "merge"}

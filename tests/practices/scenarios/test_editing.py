@@ -1,5 +1,7 @@
 """Editing a practice: by its author, concurrently and repeatedly."""
 
+from dataclasses import replace
+
 import pytest
 
 from support.practices.scenarios_reviews import load_practice
@@ -188,3 +190,38 @@ def test_concurrent_edit_warns_and_keeps_both_texts(slack, convenor):
     assert "'text': 'author '" in diff
     assert "'text': 'chair '" in diff
     assert slack.complaints == []
+
+
+def open_short_edit(slack, convenor):
+    member = slack.person("UMEMBER")
+    share_practice(slack, member, channel=CHANNEL)
+    (sent,) = slack.wait_until(
+        lambda: messages_with(member, CHANNEL, "has been sent to the chair")
+    )
+    member.press(sent, "Edit")
+    slack.wait_until(lambda: member.view)
+    return member, load_practice(convenor)
+
+
+@pytest.mark.essential
+def test_short_form_changes_only_what_was_edited(slack, convenor):
+    member, before = open_short_edit(slack, convenor)
+    assert "Step 1" not in str(member.view)
+
+    member.fill({"title": "A better title"})
+    assert member.submit().errors == {}
+
+    after = load_practice(convenor)
+    assert member.view is None
+    assert after.content == replace(before.content, title="A better title")
+    assert after.consent == before.consent
+
+
+def test_short_form_warns_about_new_contact_details(slack, convenor):
+    member, before = open_short_edit(slack, convenor)
+
+    member.fill({"result": "Ask anna@example.org."})
+    member.submit()
+
+    assert "looks like contact details" in str(member.view)
+    assert load_practice(convenor).content == before.content

@@ -14,6 +14,7 @@ from support.practices.scenarios_reviews import load_practice
 from support.slack.forms import (
     input_names,
     messages_with,
+    open_more_questions,
     open_short_form,
     required_inputs,
 )
@@ -154,6 +155,7 @@ def test_corrected_choice_leaves_no_copy(slack, convenor, member):
 def test_edit_form_has_a_chosen_sentence_only_in_its_field(slack, convenor, member):
     member.press(share(slack, member), "Edit")
     slack.wait_until(lambda: member.view is not None)
+    open_more_questions(slack, member)
     assert "38 %" not in str(member.view)
     assert member.submit().errors == {}
     member.fill({"evidence": "Hardly anyone came."})
@@ -166,6 +168,7 @@ def test_edit_form_has_a_chosen_sentence_only_in_its_field(slack, convenor, memb
 def test_swapped_result_returns_to_the_description(slack, convenor, member):
     member.press(share(slack, member), "Edit")
     slack.wait_until(lambda: member.view is not None)
+    open_more_questions(slack, member)
     assert member.submit().errors == {}
     member.fill({"evidence": ""})
     choose(member, "evidence", "The grant")

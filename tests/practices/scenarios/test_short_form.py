@@ -118,6 +118,7 @@ def test_shared_idea_can_be_completed_in_long_form(slack, convenor, member):
     open_short_form(slack, member, channel=CHANNEL)
     member.press(share_idea(slack, member), "Edit")
     slack.wait_until(lambda: member.view is not None)
+    open_more_questions(slack, member)
     member.fill({name: STEP_1[name] for name in ("summary", "problem", "themes")})
     assert member.submit().errors == {}
     member.fill({name: STEP_2[name] for name in ("transfer", "consent")})
@@ -301,6 +302,7 @@ def test_author_consents_after_editor_completes_idea(slack, convenor, member):
     chair = slack.person("UCHAIR")
     chair.command("/practice", "edit P-1", channel=CHANNEL)
     slack.wait_until(lambda: chair.view is not None)
+    open_more_questions(slack, chair)
     chair.fill({name: STEP_1[name] for name in ("summary", "problem", "themes")})
     assert chair.submit().errors == {}
     chair.fill({"transfer": STEP_2["transfer"]})

@@ -97,9 +97,7 @@ def test_heading_shows_count_and_filters():
     text = render_list([make_practice()], filters).text
 
     assert text.startswith("*1 practice* of 99: country: Estonia; status: accepted.\n")
-    assert (
-        "*P-7* Digital prescriptions in all pharmacies — 🇪🇪 Estonia, accepted" in text
-    )
+    assert "*P-7* Digital prescriptions in all pharmacies (🇪🇪 Estonia)" in text
 
 
 def test_draft_row_has_continue_button():
@@ -108,6 +106,7 @@ def test_draft_row_has_continue_button():
     row = render_list([draft]).blocks[1].to_dict()
 
     assert row["accessory"]["text"]["text"] == "Continue"
+    assert row["text"]["text"].endswith("Estonia, draft)")
 
 
 @pytest.mark.parametrize(

@@ -98,22 +98,22 @@ def test_series_is_previewed_saved_and_announced(slack, convenor, chair):
         skip_months=[str(skipped)],
         holiday_countries=["EE", "LV"],
         reminders=["10080", "60"],
+        ahead="4",
     )
 
     preview = preview_of(slack, chair)
     chair.close_view()
     assert chair.view["state"]["values"]["title"]["value"]["value"] == "Monthly meeting"
     reopened = preview_of(slack, chair)
-    chair.fill({"ahead": "4"})
     assert chair.submit().errors == {}
     slack.wait_until(lambda: messages_with(chair, CHANNEL, "Repeats on the second"))
 
     assert reopened == preview
     assert "On the second Tuesday of every month at 14:00 Brussels time" in preview
     assert "I'll post a reminder in the channel 7 days and 1 hour before" in preview
-    assert "Tallinn 15:00 (1 person)" in preview
-    assert "Lisbon 13:00 (1 person)" in preview
-    assert preview.count("*Tuesday ") == 6
+    assert preview.count("13:00 in Lisbon · 15:00 in Tallinn") == 1
+    assert preview.count("14:00") == 1
+    assert preview.count("• Tuesday ") == 6
     assert chair.view is None
     slack.wait_until(lambda: messages_with(chair, CHANNEL, "Upcoming meeting*\n*M-1"))
     stored, (rule,) = load_all(convenor)
@@ -237,9 +237,9 @@ def test_new_rule_applies_to_all_upcoming_meetings(slack, convenor, chair):
 @pytest.mark.slow
 def test_series_change_keeps_ahead_count(slack, convenor, chair):
     open_form(slack, chair)
-    fill_in(chair)
+    expand_form(slack, chair)
+    fill_in(chair, ahead="5")
     preview_of(slack, chair)
-    chair.fill({"ahead": "5"})
     assert chair.submit().errors == {}
     slack.wait_until(
         lambda: messages_with(
@@ -319,9 +319,9 @@ def test_chair_resolves_holiday_with_button(slack, convenor, chair):
         every="12",
         holiday_countries=["BE", "EE"],
         on_holiday="ask",
+        ahead="1",
     )
     preview = preview_of(slack, chair)
-    chair.fill({"ahead": "1"})
     assert chair.submit().errors == {}
 
     def question():

@@ -20,6 +20,7 @@ from bot.domain.scheduling.agenda_views import (
     timing,
 )
 from bot.playground.schema import elements
+from templates.common import menus
 from templates.common.forms import RecordModalState
 from templates.meetings import attendance, rsvps
 from templates.scheduling import agendas
@@ -92,7 +93,10 @@ def test_proposals_notice_is_safe():
 def test_buttons_depend_on_permissions_and_state():
     def names(agenda):
         blocks = agendas.listing(agenda).content()["blocks"]
-        return {element["action_id"] for _, element in elements(blocks)}
+        found = []
+        for _, element in elements(blocks):
+            found += [*map(menus.as_button, element.get("options", ()))] or [element]
+        return {button["action_id"] for button in found}
 
     agenda = make_agenda(3, suggestion=None)
     ordering = {agendas.UP, agendas.DOWN, agendas.EDIT}

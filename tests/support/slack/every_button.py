@@ -7,12 +7,13 @@ from sqlmodel import select
 from bot import app as composition
 from bot.domain.imports.spreadsheets import columns
 from bot.features.registry import HELP
+from bot.playground.schema import elements
 from bot.playground.server import Playground
 from bot.settings import load
 from storage.tables import PersonRow
 from templates import inbox
 from templates.actions import previews
-from templates.common import buttons
+from templates.common import buttons, menus
 from templates.group import checklist
 from templates.imports import agendas, spreadsheets, uploads
 from templates.minutes.questions import ANSWERS, LINKS
@@ -70,13 +71,12 @@ def running(scene, database_url, posts):
 
 def presses(harness):
     """Return, for every registered action, the presses that a member could make."""
-    seen = harness.buttons()
+    seen = _in_menus(harness) | harness.buttons()
     # The values of menus are in their options.
     for menu in (
         "poll_set_meeting",
         "poll_decide_other",
         "rsvp_change",
-        "minutes_more",
     ):
         seen.pop(menu, None)
     forged = _unseen_buttons(harness.scene.sig.id)
@@ -88,6 +88,17 @@ def presses(harness):
     unknown = [key for key, known in found.items() if not known]
     assert not unknown, f"add to _unseen_buttons what these carry: {unknown}"
     return found
+
+
+def _in_menus(harness):
+    """Return a press for each button that was seen as an option of a menu."""
+    seen = {}
+    for item in harness.slack.workspace.published:
+        for _, element in elements(item.body.get("blocks") or []):
+            if element.get("action_id") == menus.MORE:
+                for button in map(menus.as_button, element["options"]):
+                    seen[button["action_id"]] = [ButtonPress(button["value"])]
+    return seen
 
 
 def _commands_by_user(scene):

@@ -15,7 +15,7 @@ from support.slack.forms import messages_with
 pytestmark = pytest.mark.extended
 
 CHANNEL = "CSIG"
-MEETING = ["Agenda", "Attending", "Maybe", "Not attending", "Send a substitute"]
+MEETING = ["Agenda", "Attending", "Maybe", "Not attending"]
 
 
 def summary_for(slack, person, command):

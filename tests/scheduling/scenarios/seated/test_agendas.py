@@ -102,7 +102,7 @@ def test_chair_reorders_items_and_sees_overrun(slack, db, sig, meeting, command)
     assert "30 minutes over time" in listing.text
 
     (one, _, _) = read(db, sig.id, meeting).agenda
-    down = {"block_id": f"agenda_{one.id}"}
+    down = {"value": f"{one.id}:{one.version}:0"}
     press(slack, "UCHAIR", listing, "Move down", "1. *Two*", **down)
     assert titles(db, sig, meeting) == ["Two", "One", "Three"]
     # A repeated click refers to an outdated version.
@@ -119,7 +119,7 @@ def test_edit_form_moves_defers_and_withdraws(slack, db, sig, meeting, command):
     listing = command("UCHAIR", "agenda", "1. *One*")
 
     def edit(item, **values):
-        chair.press(listing, "Edit", block_id=f"agenda_{item.id}")
+        chair.press(listing, "Edit", value=f"{item.id}:{item.version}:0")
         slack.wait_until(lambda: chair.view is not None)
         fill(slack, chair, values)
         assert chair.submit().errors == {}
