@@ -10,8 +10,8 @@ _MEETING_STEP = (
 )
 _LATER_STEPS = (
     (
-        "Type “/action Book a room by next Friday” and save it. Then type /action list "
-        "and select “Done” beside it."
+        "Type “/action I will book a room by tomorrow” and save it. Then type /action "
+        "list and select “Done” beside it."
     ),
     "Type /whitepaper draft. Accept the new practice when asked, and open the PDF.",
     (
@@ -20,8 +20,9 @@ _LATER_STEPS = (
     ),
     "Paste a numbered list headed “Agenda” into a message to Convenor, and confirm it.",
     (
-        "Type /meeting next and select “Minutes template” under “More”. Fill it in, "
-        "skip to the day after the meeting, send it to Convenor and save the preview."
+        "For a template with that agenda, type /meeting next and select “Minutes "
+        "template” under “More”. Fill it in, skip to the day after the meeting, send "
+        "it to Convenor and save the preview."
     ),
     _EMAIL_STEP,
 )

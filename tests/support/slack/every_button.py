@@ -20,6 +20,7 @@ from templates.minutes.questions import ANSWERS, LINKS
 from templates.overview import conversation, search
 from templates.practices import themes
 
+from support.slack.forms import open_form
 from support.slack.interactions import (
     CHANNEL,
     ButtonPress,
@@ -65,8 +66,17 @@ def running(scene, database_url, posts):
             harness.post(post)
         for name, lines in _commands_by_user(scene).items():
             harness.type_as(name, lines)
+        _show_long_form(harness)
         harness.settle()
         yield harness
+
+
+def _show_long_form(harness):
+    scene = harness.scene
+    author = harness.slack.person(scene.account("author"))
+    text = f"edit P-{scene.ids.number_of[scene.ids.edited]}"
+    open_form(harness.slack, author, channel=CHANNEL, text=text)
+    author.close_view()
 
 
 def presses(harness):
