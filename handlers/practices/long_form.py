@@ -230,6 +230,7 @@ def _needs_long_form(saved: SavedForm) -> bool:
 
 def _short_form(request: Request, saved: SavedForm) -> View:
     """Return the short form, which asks only an idea's author for permission."""
+    request.require(Permission.SUBMIT_PRACTICE)
     is_own = saved.practice.author_id == request.caller.person.id
     is_own_idea = is_own and saved.practice.status is PracticeStatus.IDEA
     answers = ShortFormAnswers.of(saved.content)

@@ -334,15 +334,20 @@ def _recurrence_inputs(values: FormValues) -> list[Block]:
         *forms.multi_select(
             "reminders", "Reminders in the channel", lead_times, reminded
         ),
-        forms.number(
-            "ahead",
-            "Meetings to schedule in advance",
-            value_of("ahead") or str(DEFAULT_AHEAD),
-            low=planning.AHEAD_RANGE[0],
-            high=planning.AHEAD_RANGE[1],
-            hint="When one ends, I'll schedule another.",
-        ),
+        _ahead(value_of("ahead")),
     ]
+
+
+def _ahead(value: str) -> Block:
+    low, high = planning.AHEAD_RANGE
+    return forms.number(
+        "ahead",
+        "Meetings to schedule in advance",
+        value or str(DEFAULT_AHEAD),
+        low=low,
+        high=high,
+        hint="When one ends, I'll schedule another.",
+    )
 
 
 def _labels(options: Iterable[LabelledEnum]) -> dict[str, str]:

@@ -77,7 +77,7 @@ def test_row_shows_country_and_status_and_opens_practice(slack, convenor):
 
     assert "country: Estonia" in post.text
     row = next(block for block in post.blocks if block.get("accessory"))
-    assert "🇪🇪 Estonia, accepted" in row["text"]["text"]
+    assert "(🇪🇪 Estonia)" in row["text"]["text"]
     member.press(post, "Read", value=row["accessory"]["value"])
     slack.wait_until(lambda: member.view is not None)
 

@@ -106,7 +106,7 @@ def test_draft_row_has_continue_button():
     row = render_list([draft]).blocks[1].to_dict()
 
     assert row["accessory"]["text"]["text"] == "Continue"
-    assert row["text"]["text"].endswith("Estonia, draft)")
+    assert row["text"]["text"].endswith("Estonia, a draft)")
 
 
 @pytest.mark.parametrize(

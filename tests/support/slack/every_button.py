@@ -62,11 +62,11 @@ def started(scene, database_url, **settings):
 def running(scene, database_url, posts):
     """Start a bot, post these messages, and run commands that show buttons."""
     with started(scene, database_url) as harness:
+        _show_long_form(harness)
         for post in posts:
             harness.post(post)
         for name, lines in _commands_by_user(scene).items():
             harness.type_as(name, lines)
-        _show_long_form(harness)
         harness.settle()
         yield harness
 
