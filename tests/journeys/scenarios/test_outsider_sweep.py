@@ -12,7 +12,7 @@ from functools import partial
 import pytest
 
 from bot.domain.common.outbox import MessageKind
-from bot.features.registry import CARRIER_KINDS
+from bot.features.registry import CARRIER_KINDS, HELP
 from storage.common.database import open_database
 from storage.group import sigs
 
@@ -39,6 +39,7 @@ _POLITE = (
     # Help is the same for everyone who is in no group.
     ":warning: You're no longer in this group.",
     "`/",
+    *(HELP.show(command).text for command in HELP.commands),
     "I don't recognise `/",
     # The privacy notice is public too.
     "*Who is responsible:*",
