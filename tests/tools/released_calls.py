@@ -44,7 +44,9 @@ def facts(pattern, text):
 def buttons(post):
     blocks = json.loads(json.dumps([*post.blocks], default=lambda b: b.to_dict()))
     rows = (block["elements"] for block in blocks if block["type"] == "actions")
-    return [(button["action_id"], button["value"]) for row in rows for button in row]
+    return [
+        (button["action_id"], button.get("value")) for row in rows for button in row
+    ]
 
 
 def messages(db, chair):
