@@ -4,6 +4,9 @@ The first notification takes in the others, whose ``thread_key`` then makes them
 for it. They count as sent once it is, and are sent on their own if it never is.
 """
 
+from dataclasses import replace
+
+from bot.domain.common.keys import RefreshKey
 from bot.domain.common.outbox import MessageKind, MessageState, OutboxMessage
 from bot.features.registry import RENDERERS
 from bot.services.waiting.notifications import is_unwanted
@@ -12,7 +15,9 @@ from storage.common.database import Database
 from templates.common import combined
 from templates.common.messages import Post
 
-# None of these is a reply in a thread, is updated later, or has a weekly limit.
+# These are updated later, so they are only joined with each other.
+_REMINDERS = frozenset({MessageKind.ACTION_REMINDER})
+# None of these is a reply in a thread or has a weekly limit.
 KINDS = frozenset(
     {
         MessageKind.PRACTICE_ACCEPTED,
@@ -36,27 +41,77 @@ KINDS = frozenset(
         MessageKind.MEMBER_LEFT,
         MessageKind.CLUSTER_UNREPRESENTED,
         MessageKind.ACTIONS_TO_ASSIGN,
+        MessageKind.ACTIONS_ASSIGNED,
+        MessageKind.ACTION_CHANGED,
+        MessageKind.MINUTES_EMAIL,
+        *_REMINDERS,
     }
 )
 
 
 def render(db: Database, message: OutboxMessage) -> Post | None:
     """Render a claimed message, with as many others of its event as fit."""
+    if message.kind is MessageKind.ACTION_REMINDER_REFRESH:
+        return _refresh_reminders(db, message)
     post = RENDERERS[message.kind](db, message)
     if post is None or message.kind not in KINDS:
         return post
     for other in _due_with(db, message):
-        addition = None if is_unwanted(db, other) else RENDERERS[other.kind](db, other)
-        longer = combined.join(post, addition) if addition else None
-        with db.begin() as session:
-            key = message.key if longer else None
-            is_pending = outbox.set_thread_key(session, other, key)
-        if longer and is_pending:
+        # Take it before reading it, so that a later change gets its own notification.
+        if not _set_thread_key(db, other, message.key):
+            continue
+        if longer := _join(db, post, other):
             post = longer
+        else:
+            _set_thread_key(db, replace(other, thread_key=message.key), None)
+    return post
+
+
+def parts_of(db: Database, message: OutboxMessage) -> list[OutboxMessage]:
+    """Return a message that has just been rendered, and those that it has taken in."""
+    others = _due_with(db, message)
+    return [message, *(other for other in others if other.thread_key == message.key)]
+
+
+def _set_thread_key(db: Database, message: OutboxMessage, key: str | None) -> bool:
+    with db.begin() as session:
+        return outbox.set_thread_key(session, message, key)
+
+
+def _join(db: Database, post: Post, other: OutboxMessage) -> Post | None:
+    addition = None if is_unwanted(db, other) else RENDERERS[other.kind](db, other)
+    if addition is None:
+        return None
+    if other.kind is MessageKind.MINUTES_EMAIL:  # first, to give the email its subject
+        return combined.join(addition, post)
+    return combined.join(post, addition)
+
+
+def _refresh_reminders(db: Database, refresh: OutboxMessage) -> Post | None:
+    """Render again all the action reminders that were sent as one message."""
+    with db.read() as session:
+        sent = outbox.by_key(session, RefreshKey.original_of(refresh.key))
+        parts: tuple[OutboxMessage, ...] = (refresh,)
+        if sent and sent.ts:
+            parts = outbox.MESSAGES.all(
+                session,
+                sig_id=sent.sig_id,
+                kind=sent.kind,
+                channel_id=sent.channel_id,
+                ts=sent.ts,
+            )
+    post = None
+    for part in parts:
+        update = replace(part, kind=refresh.kind)
+        if post is None:
+            post = RENDERERS[update.kind](db, update)
+        else:
+            post = _join(db, post, update) or post
     return post
 
 
 def _due_with(db: Database, message: OutboxMessage) -> list[OutboxMessage]:
+    kinds = _REMINDERS if message.kind in _REMINDERS else KINDS - _REMINDERS
     with db.read() as session:
         pending = outbox.MESSAGES.all(
             session,
@@ -64,7 +119,7 @@ def _due_with(db: Database, message: OutboxMessage) -> list[OutboxMessage]:
             state=MessageState.PENDING,
             recipient=message.recipient,
             due_at=message.due_at,
-            kind=sorted(KINDS),
+            kind=sorted(kinds),
             first_tried_at=None,
         )
     # A message that Slack may have already cannot take in any more.

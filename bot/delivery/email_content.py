@@ -94,12 +94,16 @@ class EmailComposer:
         )
         headers = self.headers | {"to": links.mailbox.address}
         email = build_email(sig, subject, body, links, **headers)
+        for part in combining.parts_of(self.db, message):
+            self._attach_minutes(email, part)
+        return email
+
+    def _attach_minutes(self, email: EmailMessage, message: OutboxMessage) -> None:
         is_minutes = message.kind is MessageKind.MINUTES_EMAIL
         if is_minutes and (posted := documents.load_posted(self.db, message)):
             file = printing.pdf_file(*posted)
             maintype, _, subtype = str(guess_type(file.name)[0]).partition("/")
             email.add_attachment(file.content, maintype, subtype, filename=file.name)
-        return email
 
     def _introduction(self) -> str:
         welcome = email_notifications.load_welcome(self.db, self.message)

@@ -52,6 +52,18 @@ def _meeting(
     return render
 
 
+def _invitation(view: Callable[[MeetingView], Post]) -> MessageRenderer:
+    def render(db: Database, message: OutboxMessage) -> Post | None:
+        card = _meeting(view)(db, message)
+        agenda = agendas.load_agenda(db, message) if card else None
+        if card is None or agenda is None:
+            return card
+        outline = agenda_views.outline(agenda)
+        return meeting_messages.with_outline(card, agenda.meeting, outline)
+
+    return render
+
+
 def _reminder(db: Database, message: OutboxMessage) -> Post | None:
     reminder = meeting_reminders.load_reminder(db, message)
     if reminder is None:
@@ -273,13 +285,13 @@ FEATURE = Feature(
         agendas_handlers.bind,
     ),
     renderers={
-        MessageKind.MEETING_ANNOUNCED: _meeting(meeting_messages.announced),
+        MessageKind.MEETING_ANNOUNCED: _invitation(meeting_messages.announced),
         MessageKind.MEETING_NUDGE: _meeting(
             meeting_messages.rsvp_reminder, rsvps.load_nudge
         ),
-        MessageKind.MEETING_MOVED: _meeting(meeting_messages.moved),
-        MessageKind.MEETING_CHANGED: _meeting(meeting_messages.changed),
-        MessageKind.MEETING_REOPENED: _meeting(meeting_messages.reopened),
+        MessageKind.MEETING_MOVED: _invitation(meeting_messages.moved),
+        MessageKind.MEETING_CHANGED: _invitation(meeting_messages.changed),
+        MessageKind.MEETING_REOPENED: _invitation(meeting_messages.reopened),
         MessageKind.MEETING_CANCELLED: _meeting(meeting_messages.cancelled),
         MessageKind.MEETING_OVERTAKEN: renderer(
             meeting_notifications.load_superseded, meeting_messages.superseded

@@ -30,6 +30,11 @@ def tasks(
     return _TASKS.all(session, sig_id=sig_id, number=numbers)
 
 
+def task(session: Session, sig_id: int, action_id: int) -> ReminderTask | None:
+    """Return the action with this id."""
+    return _TASKS.first(session, sig_id=sig_id, id=action_id)
+
+
 def due_between(
     session: Session, sig_id: int, first: date, last: date
 ) -> tuple[ReminderTask, ...]:

@@ -275,10 +275,13 @@ def set_thread_key(session: Session, message: OutboxMessage, key: str | None) ->
 def lock_pending(
     session: Session, sig_id: int, kind: MessageKind, *, recipient: str
 ) -> bool:
-    """Stop a pending message being sent before the commit; False if there is none."""
+    """Stop a pending message being sent before the commit; False if there is none.
+
+    One that another message has taken in is already on its way, and does not count.
+    """
     pending = {"state": MessageState.PENDING}
     where = {"sig_id": sig_id, "kind": kind, "recipient": recipient}
-    return update_rows(session, OutboxRow, pending, **where, **pending)
+    return update_rows(session, OutboxRow, pending, thread_key=None, **where, **pending)
 
 
 def expire_held_messages(session: Session, now: datetime) -> int:

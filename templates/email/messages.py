@@ -134,7 +134,7 @@ def _series_lines(dates: SeriesDates | None) -> list[str]:
         *lines,
         "Next dates:",
         *map(_date_line, dates.meetings),
-        "Calendar invitations are sent four weeks before each meeting.",
+        "Calendar invitations are sent two to four weeks before each meeting.",
     ]
 
 

@@ -54,6 +54,13 @@ reopened = _card(":white_check_mark: *{} is going ahead after all.*")
 rsvp_reminder = _card("*Is your cluster attending {}?*")
 
 
+def with_outline(card: Post, meeting: Meeting, outline: str) -> Post:
+    """Add the agenda in brief to an invitation, below its time and place."""
+    head, *rest = card.blocks
+    topics = section(outline, button("Agenda", AGENDA, meeting.number))
+    return Post(text=card.text, blocks=(head, topics, *rest))
+
+
 def superseded(meeting: Meeting) -> Post:
     """Replace an outdated message with the meeting's current status."""
     name = meeting_formatting.bold_title(meeting)

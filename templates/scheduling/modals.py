@@ -15,7 +15,7 @@ from bot.domain.meetings import Meeting
 from bot.domain.meetings import holidays as holiday_rules
 from bot.domain.meetings.models import MeetingFormat
 from bot.domain.meetings.recurrence import DEFAULT_AHEAD, OnHoliday, Series
-from bot.domain.meetings.reminders import DEFAULT_LEAD_TIMES
+from bot.domain.meetings.reminders import NEW_SERIES_LEAD_TIMES
 from bot.domain.scheduling import planning
 from bot.domain.scheduling.planning import Repeats, SeriesScope
 from bot.domain.scheduling.typed_details import TypedDetails
@@ -298,7 +298,7 @@ def _recurrence_inputs(values: FormValues) -> list[Block]:
         for n in planning.LEAD_TIME_OPTIONS
     }
     selected = values.get("reminders")
-    reminded = map(str, DEFAULT_LEAD_TIMES) if selected is None else selected
+    reminded = map(str, NEW_SERIES_LEAD_TIMES) if selected is None else selected
     return [
         forms.menu(
             "repeats",

@@ -1,6 +1,6 @@
 """One event's notifications reach a person as one message, and none is lost."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 
 import pytest
 
@@ -8,11 +8,16 @@ from bot.delivery import combining
 from bot.domain.common.message_limits import UNSOLICITED
 from bot.domain.common.outbox import MessageKind, MessageState, OutboxMessage
 from bot.features.registry import UPDATES
+from bot.services.actions import jobs
+from bot.services.group.unit_of_work import UnitOfWork
 from storage.common import outbox
+from storage.group import sigs
 from templates.common import combined
 from templates.common.messages import sentence
 
+from support.databases import stored
 from support.factories import NOW
+from support.meetings.reminder_group import add_action, add_member
 from support.outbox_worker import message_state
 
 pytestmark = pytest.mark.extended
@@ -107,3 +112,39 @@ def test_list_needs_the_same_heading_and_has_a_limit():
 
     assert combined.join(post, other).text == "One.\nTwo."
     assert combined.join(post, post) is None
+
+
+def test_notice_that_was_taken_in_covers_no_later_action(database, practice, queue):
+    kind = MessageKind.ACTIONS_ASSIGNED
+    queue("new", kind=kind)
+
+    with database.begin() as session:
+        group = session, practice.sig_id
+        assert outbox.lock_pending(*group, kind, recipient="UMEMBER")
+        outbox.set_thread_key(session, outbox.by_key(session, "new"), "first")
+        assert not outbox.lock_pending(*group, kind, recipient="UMEMBER")
+
+
+@pytest.mark.parametrize("done", [1, 2])
+def test_reminders_share_a_message_and_survive_its_update(
+    slack, database, worker, practice, clock, *, done
+):
+    with database.read() as session:
+        sig = sigs.get(session, practice.sig_id)
+    slack.workspace.add_user(id="UOWNER", name="owner")
+    owner = add_member(database, sig, "UOWNER")
+    due_on = date(2026, 11, 24)
+    for title in ("Book the room", "Send the slides"):
+        add_action(database, sig, owner, due_on, title=title, now=NOW)
+    clock.advance(days=(due_on - NOW.date()).days)
+    worker.deliver_due()
+
+    stored.update(database, "action_item", {"status": "cancelled"}, number=done)
+    with database.begin() as session:
+        jobs.replan(UnitOfWork(session=session, sig=sig, now=clock()), [done])
+    worker.deliver_due()
+
+    (message,) = slack.person("UOWNER").direct_messages()
+    assert message.text.count("no longer needed") == 1
+    assert message.text.count("A reminder about your action") == 1
+    assert message.text.index("Book the room") < message.text.index("Send the slides")

@@ -1,16 +1,17 @@
 """When a digest is worth sending, and what a person's settings suppress."""
 
-from datetime import date, timedelta
+from datetime import UTC, date, datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
 import pytest
 
-from bot.domain.actions import ActionItem, ActionView
+from bot.domain.actions import ActionItem, ActionStatus, ActionView
+from bot.domain.actions.reminders import ReminderTask
 from bot.domain.group.models import Person
 from bot.domain.inbox import Inbox
 from bot.domain.polls import Poll
 from bot.domain.waiting.models import Waiting
-from bot.domain.waiting.policy import Notice, is_digest_due, wants
+from bot.domain.waiting.policy import Notice, is_covered_by_digest, is_digest_due, wants
 
 from support.factories import NOW, make_practice
 
@@ -40,8 +41,8 @@ def is_due(waiting, *, weeks_ago=1, replies_for_cluster=True):
     [
         pytest.param(0, True, True, id="due today"),
         pytest.param(6, True, True, id="due on Sunday"),
-        pytest.param(7, False, True, id="due next week"),
-        pytest.param(28, False, True, id="due in four weeks"),
+        pytest.param(7, False, False, id="due next week"),
+        pytest.param(28, False, False, id="due in four weeks"),
         pytest.param(29, False, False, id="due next month"),
         pytest.param(None, False, True, id="undated"),
         pytest.param(-20, False, True, id="overdue"),
@@ -103,3 +104,42 @@ def test_practice_prompts_a_digest_for_the_chair_but_an_idea_none_for_its_author
 
     assert is_due(Waiting(inbox=Inbox(submitted=practices)))
     assert not is_due(Waiting(ideas=practices), weeks_ago=4)
+
+
+@pytest.mark.parametrize(
+    ("person", "due_in", "snoozed_until", "expected"),
+    [
+        (Person(), 1, None, True),
+        (Person(), 6, None, True),
+        (Person(), 0, None, False),
+        (Person(), None, None, False),
+        (Person(), 4, MONDAY + timedelta(days=1), False),
+        (Person(wants_digest=False), 4, None, False),
+        (Person(paused_until=MONDAY), 4, None, False),
+    ],
+)
+def test_digest_replaces_the_early_reminder(person, due_in, snoozed_until, expected):
+    task = ReminderTask(
+        id=1,
+        number=1,
+        status=ActionStatus.OPEN,
+        due_on=action(due_in).action.due_on,
+        snoozed_until=snoozed_until,
+    )
+
+    assert is_covered_by_digest(person, task) is expected
+
+
+@pytest.mark.parametrize(("days", "expected"), [(28, True), (29, False)])
+def test_poll_prompts_a_digest_up_to_four_weeks_ahead(days, expected):
+    deadline = datetime.combine(MONDAY + timedelta(days), time(12), UTC)
+    poll = Poll(
+        number=1,
+        title="Dates",
+        zone="UTC",
+        duration_minutes=60,
+        mode="online",
+        deadline_at=deadline,
+    )
+
+    assert is_due(Waiting(polls=(poll,)), weeks_ago=4) is expected

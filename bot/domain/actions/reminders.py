@@ -2,7 +2,8 @@
 
 An owner is reminded three days before the due date and on the day, or on the Friday
 before if that is a weekend and the Friday has not passed. After that the action only
-appears in digests, until it is long overdue (see ``overdue``).
+appears in digests, until it is long overdue (see ``overdue``). The digest usually
+takes the place of the first reminder; that is decided when it is due.
 Planning is idempotent: each message's key identifies its recipient and date.
 """
 

@@ -26,8 +26,11 @@ from bot.domain.meetings.quorum import AttendanceForecast
 
 _DAY = 24 * 60
 # Ask for RSVPs and agenda items two weeks before, post the agenda five days before,
-# then remind a working day and 15 minutes before.
+# then remind a working day and 15 minutes before. These apply to single meetings, and
+# to series that are stored without lead times.
 DEFAULT_LEAD_TIMES = (14 * _DAY, 5 * _DAY, _DAY, 15)
+# In a series, the invitation itself comes two weeks before, with the agenda.
+NEW_SERIES_LEAD_TIMES = (_DAY, 15)
 _TWO_HOURS = 120
 MINUTES_DUE = timedelta(hours=48)
 # How long the Home tab flags missing minutes.

@@ -18,7 +18,7 @@ from bot.domain.meetings.models import (
     MinutesStatus,
 )
 from bot.domain.meetings.recurrence import DEFAULT_AHEAD, Cadence, OnHoliday, Series
-from bot.domain.meetings.reminders import DEFAULT_LEAD_TIMES
+from bot.domain.meetings.reminders import DEFAULT_LEAD_TIMES, NEW_SERIES_LEAD_TIMES
 from bot.domain.scheduling.recurrence import Occurrence, OccurrenceOutcome, starting_on
 
 EnumT = TypeVar("EnumT", bound=LabelledEnum)
@@ -296,7 +296,8 @@ def _countries(form: FormReader) -> tuple[str, ...]:
 
 
 def _reminders(form: FormReader) -> tuple[int, ...] | None:
-    """Parse the reminder lead times, returning None for the defaults."""
+    """Parse the reminder lead times, returning None for ``DEFAULT_LEAD_TIMES``."""
+    if form.values.get("reminders") is None:
+        return NEW_SERIES_LEAD_TIMES
     minutes = _numbers(form, "reminders", LEAD_TIME_OPTIONS)
-    is_default = form.values.get("reminders") is None or minutes == DEFAULT_LEAD_TIMES
-    return None if is_default else minutes
+    return None if minutes == DEFAULT_LEAD_TIMES else minutes

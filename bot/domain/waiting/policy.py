@@ -9,6 +9,7 @@ from enum import Enum, auto
 from zoneinfo import ZoneInfo
 
 from bot.domain.actions import overdue
+from bot.domain.actions.reminders import ReminderTask
 from bot.domain.common.message_limits import WEEK
 from bot.domain.common.outbox import REMINDERS, MessageKind
 from bot.domain.group.models import Person
@@ -55,6 +56,17 @@ def wants(person: Person, notice: Notice, day: date) -> bool:
             return person.is_reminded and person.wants_digest
 
 
+def is_covered_by_digest(person: Person, task: ReminderTask) -> bool:
+    """Whether Monday's digest gives the owner advance notice of an action.
+
+    It comes too late for one that is due on Monday, and leaves out a snoozed one.
+    """
+    if task.due_on is None or task.snoozed_until is not None:
+        return False
+    monday = task.due_on - timedelta(days=task.due_on.weekday())
+    return monday < task.due_on and wants(person, Notice.DIGEST, monday)
+
+
 def is_digest_due(
     waiting: Waiting,
     *,
@@ -70,7 +82,7 @@ def is_digest_due(
     someone whose colleague is asked to reply for the cluster.
     """
     own = _own_items(waiting, zone, replies_for_cluster=replies_for_cluster)
-    due_dates = [item.due_on for item in own]
+    due_dates = [item.due_on for item in own if not _is_later_action(item, today)]
     if any(day and today <= day < today + WEEK for day in due_dates):
         return True
     if waiting.in_question(today) or _has_urgent_decision(waiting, last_sent):
@@ -92,6 +104,11 @@ def _own_items(
         # Authors are asked about their ideas in separate messages.
         if not (is_helping or is_for_colleague or item.kind is ItemKind.IDEA):
             yield item
+
+
+def _is_later_action(item: WaitingItem, today: date) -> bool:
+    """Whether it is an action that will prompt the digest of a later week."""
+    return item.kind is ItemKind.ACTION and (item.due_on or today) >= today + WEEK
 
 
 def _has_urgent_decision(waiting: Waiting, last_sent: date | None) -> bool:

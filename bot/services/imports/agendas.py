@@ -11,6 +11,7 @@ from bot.domain.minutes.notes.parser import meeting_date
 from bot.domain.scheduling.agenda_views import Agenda
 from bot.domain.scheduling.agendas import is_open, require_open
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query
+from bot.services.meetings import rsvps
 from bot.services.meetings.lookup import (
     get_by_number,
     resolve_meeting,
@@ -57,4 +58,5 @@ def save(work: UserUnitOfWork, *, number: int, written: WrittenAgenda) -> Agenda
             changed = replace(item, version=item.version + 1)
             agenda_rows.reorder(work.session, [old], [changed])
             work.audit("edited", "agenda_item", item.id)
+    rsvps.refresh_counts(work, meeting)
     return agenda_for_caller(work, get_by_number(work, number))

@@ -27,13 +27,19 @@ from bot.domain.meetings.calendars import (
     uid_of,
 )
 from bot.domain.meetings.keys import CalendarKey
+from bot.domain.meetings.recurrence import Series
 from bot.services.group.unit_of_work import (
     UnitOfWork,
     UserUnitOfWork,
     command,
     message_loader,
 )
-from bot.services.meetings.lookup import get_by_id, meeting_loader, resolve_meeting
+from bot.services.meetings.lookup import (
+    get_by_id,
+    meeting_loader,
+    resolve_meeting,
+    series_of,
+)
 from storage.common import outbox
 from storage.common.database import Database
 from storage.group import mailboxes as mailbox_rows
@@ -44,7 +50,8 @@ from storage.meetings import series as series_rows
 from storage.meetings.calendars import EmailRecipient
 
 # A meeting in a series is announced and emailed this long in advance.
-_ANNOUNCED_BEFORE = timedelta(days=28)
+_ANNOUNCED_BEFORE = timedelta(weeks=2)
+_ANNOUNCED_EARLY = timedelta(weeks=4)
 # An earlier meeting often has the same slot, give or take a clock change. The
 # announcement waits for its end, so that nobody mistakes one for the other.
 _CLOCK_CHANGE = timedelta(hours=1)
@@ -54,11 +61,22 @@ _SERIES_MAIL = MessageKind.SERIES_MAIL
 _ACTIVE_STATES = (MessageState.PENDING, MessageState.CLAIMED, MessageState.SENT)
 
 
-def announced_at(meeting: Meeting, *, now: datetime) -> datetime:
-    """Return when a meeting is announced: now, or four weeks ahead in a series."""
+def announced_at(
+    meeting: Meeting, *, now: datetime, series: Series | None = None
+) -> datetime:
+    """Return when a meeting is announced: now, or two weeks ahead in a series.
+
+    It is four weeks ahead for the first meeting, whose invitation announces the series,
+    and if one of the reminders would otherwise come before the invitation.
+    """
     if meeting.series_id is None:
         return now
-    return max(now, meeting.ends_at - _ANNOUNCED_BEFORE + _CLOCK_CHANGE)
+    notice = _ANNOUNCED_EARLY
+    if series and meeting.occurs_on != series.starts_on:
+        earliest = timedelta(minutes=max(series.lead_times, default=0))
+        if earliest < _ANNOUNCED_BEFORE:
+            notice = _ANNOUNCED_BEFORE
+    return max(now, meeting.ends_at - notice + _CLOCK_CHANGE)
 
 
 def attach_file(work: UnitOfWork, meeting: Meeting, *, notice: OutboxMessage) -> None:
@@ -123,7 +141,7 @@ def catch_up(work: UnitOfWork, guest: EmailRecipient) -> None:
     for meeting in meeting_rows.all_meetings(work.session, work.sig.id):
         if not needs_calendar_update(meeting, now=work.now):
             continue
-        due = announced_at(meeting, now=work.now)
+        due = announced_at(meeting, now=work.now, series=series_of(work, meeting))
         if meeting.is_upcoming or _was_sent(work, _MAIL, [meeting.id], person_id):
             _mail(work, meeting, guest, due=due)
         series_id = meeting.series_id

@@ -159,7 +159,7 @@ def forecast_of(work: UnitOfWork, meeting: Meeting) -> AttendanceForecast:
 
 
 def refresh_counts(work: UnitOfWork, meeting: Meeting) -> None:
-    """Enqueue a batched refresh of the messages that show attendance counts."""
+    """Enqueue a batched refresh of the messages with attendance or the agenda."""
     step = int(_AT_MOST_EVERY.total_seconds())
     now = work.now
     batch = int(now.timestamp()) // step + 1

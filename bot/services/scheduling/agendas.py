@@ -25,6 +25,7 @@ from bot.domain.scheduling.agenda_views import (
 )
 from bot.domain.scheduling.agendas import MoveDirection, require_open
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
+from bot.services.meetings import rsvps
 from bot.services.meetings.lookup import get_by_number, meeting_loader, resolve_meeting
 from bot.services.practices.queries import may_read
 from bot.services.scheduling.carryover import (
@@ -183,6 +184,8 @@ def propose(
     work.audit("proposed", "agenda_item", added.id)
     if added.state is AgendaState.PROPOSED:
         _notify_chairs(work, meeting)
+    else:
+        rsvps.refresh_counts(work, meeting)
     return agenda_for_caller(work, get_by_number(work, number))
 
 
@@ -211,6 +214,7 @@ def edit(
         return EditResult(stored=stored, unsaved=changed)
     agenda_rows.change(work.session, work.sig.id, changed)
     work.audit("edited", "agenda_item", item_id)
+    rsvps.refresh_counts(work, meeting)
     if position is not None:
         before = accepted_items(get_by_number(work, meeting.number))
         agenda_rows.reorder(
@@ -260,6 +264,7 @@ def move(
             agenda_rules.move_item(before, item_id, to),
         )
         work.audit("moved", "agenda_item", item.id)
+        rsvps.refresh_counts(work, meeting)
     return replace(
         agenda_for_caller(work, get_by_number(work, meeting.number)), is_stale=is_stale
     )
@@ -282,6 +287,7 @@ def _set_state(
         if item.state is AgendaState.DEFERRED:
             withdraw_copy(work, item)
         work.audit(state.value, "agenda_item", item.id)
+        rsvps.refresh_counts(work, meeting)
     return replace(
         agenda_for_caller(work, get_by_number(work, meeting.number)), is_stale=is_stale
     )

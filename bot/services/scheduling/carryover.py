@@ -18,6 +18,7 @@ from bot.domain.meetings import agendas as meeting_agendas
 from bot.domain.scheduling import agendas as agenda_rules
 from bot.domain.scheduling.agenda_views import last_held
 from bot.services.group.unit_of_work import UnitOfWork
+from bot.services.meetings import rsvps
 from storage import scheduling as agenda_rows
 from storage.actions import records as action_rows
 from storage.common.database import lock_globally
@@ -66,6 +67,7 @@ def withdraw_copy(work: UnitOfWork, item: AgendaItem) -> None:
             ):
                 withdrawn = agenda_rules.with_state(copy, AgendaState.WITHDRAWN)
                 agenda_rows.change(work.session, work.sig.id, withdrawn)
+                rsvps.refresh_counts(work, meeting)
 
 
 def close(work: UnitOfWork, meeting: Meeting) -> None:
@@ -157,4 +159,5 @@ def _copy_forward(work: UnitOfWork, *, ended: int = 0) -> tuple[AgendaItem, ...]
                 added.append(
                     agenda_rows.add(session, sig_id, to, item=new, parties=parties)
                 )
+                rsvps.refresh_counts(work, to)
     return tuple(added)

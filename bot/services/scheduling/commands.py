@@ -24,7 +24,6 @@ from bot.domain.scheduling.planning import (
 )
 from bot.domain.scheduling.views import HolidayChoice, MeetingChange
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
-from bot.services.meetings import calendars
 from bot.services.meetings import reminders as meeting_reminders
 from bot.services.meetings.lookup import get_by_number, resolve_meeting, series_of
 from bot.services.scheduling import carryover
@@ -178,7 +177,7 @@ def set_link(
                 changed.append(other)
     for target in (m for m in changed if m.join_url != url):
         linked = replace(target, join_url=url)
-        if target.sequence or calendars.announced_at(target, now=work.now) <= work.now:
+        if target.sequence or meeting_notifications.is_announced(work, target):
             save_change(work, linked, kind=MessageKind.MEETING_CHANGED)
         else:  # not announced yet, so the announcement will include the link
             meeting_rows.change(work.session, work.sig.id, linked)

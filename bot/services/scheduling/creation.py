@@ -37,7 +37,6 @@ from bot.domain.scheduling.planning import (
 from bot.domain.scheduling.recurrence import Occurrence, OccurrenceOutcome
 from bot.domain.scheduling.views import ScheduledMeetings
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
-from bot.services.meetings import calendars
 from bot.services.scheduling import commands as scheduling_commands
 from bot.services.scheduling import notifications as meeting_notifications
 from storage.common import audit
@@ -102,7 +101,7 @@ def schedule(work: UserUnitOfWork, *, nonce: str, values: Values) -> ScheduledMe
     work.audit("scheduled", "meeting_series", added.id)
     meetings = _top_up(work, added)
     # A meeting's own announcement says how it repeats, so one post is enough.
-    if all(calendars.announced_at(m, now=work.now) > work.now for m in meetings):
+    if not any(meeting_notifications.is_announced(work, m) for m in meetings):
         meeting_notifications.announce_series(work, added, MessageKind.SERIES_ANNOUNCED)
     return ScheduledMeetings(meetings=meetings, series=added, sig=work.sig)
 

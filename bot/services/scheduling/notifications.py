@@ -41,9 +41,17 @@ _NOTICES = (
 
 
 def announce(work: UnitOfWork, meeting: Meeting) -> None:
-    """Announce a new meeting, four weeks in advance if it is part of a series."""
-    due = calendars.announced_at(meeting, now=work.now)
+    """Announce a new meeting, some weeks in advance if it is part of a series."""
+    due = calendars.announced_at(meeting, now=work.now, series=series_of(work, meeting))
     _post(work, meeting, kind=MessageKind.MEETING_ANNOUNCED, due=due)
+
+
+def is_announced(work: UnitOfWork, meeting: Meeting) -> bool:
+    """Whether a meeting's invitation has been posted or is due."""
+    key = _key(meeting, MessageKind.MEETING_ANNOUNCED, meeting.sequence)
+    planned = outbox.by_key(work.session, key)
+    due = planned.due_at if planned else calendars.announced_at(meeting, now=work.now)
+    return due <= work.now
 
 
 def announce_change(work: UnitOfWork, meeting: Meeting, *, kind: MessageKind) -> None:

@@ -137,6 +137,8 @@ def _plan(
         form.add_error("repeats", _ONCE)
     form.raise_errors()
     new = replace(parsed.series or old, replaces_id=old.id, regions=old.regions)
+    if values.get("reminders") is None:
+        new = replace(new, reminder_minutes=old.reminder_minutes)
     first = _occurrence_date(meeting)
     meetings = sorted(
         meeting_notifications.meetings_of(work, old), key=_occurrence_date

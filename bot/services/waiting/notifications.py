@@ -5,7 +5,8 @@ from datetime import date, timedelta
 
 from sqlmodel import Session
 
-from bot.domain.actions.keys import DigestKey
+from bot.domain.actions.keys import ActionReminderKey, DigestKey
+from bot.domain.actions.reminders import ReminderStep
 from bot.domain.common.message_limits import SUMMARISED, WEEK
 from bot.domain.common.outbox import (
     MAIL,
@@ -15,6 +16,7 @@ from bot.domain.common.outbox import (
     SkipReason,
     person_of,
 )
+from bot.domain.common.permissions import Role
 from bot.domain.group.keys import EmailKey
 from bot.domain.group.mailboxes import LinkPurpose
 from bot.domain.group.members import reachable_representatives
@@ -56,13 +58,18 @@ def _addressees(session: Session, message: OutboxMessage) -> tuple[Person, ...]:
 def _is_left_to_digest(
     session: Session, message: OutboxMessage, person: Person
 ) -> bool:
-    """Whether it is an action reminder for someone who does not react to those.
+    """Whether it is an action's early reminder, or the owner ignores reminders.
 
     The digest still tells them in the week that an action is due. The last week's
     reminders are not counted, as there may still be time to act on them.
     """
     if message.kind is not MessageKind.ACTION_REMINDER or not person.wants_digest:
         return False
+    key = ActionReminderKey.match(message.key)
+    if key and key.step == ReminderStep.SOON:
+        task = reminder_rows.task(session, message.sig_id, key.action_id)
+        if task and policy.is_covered_by_digest(person, task):
+            return True
     ignored = reminder_rows.count_ignored(
         session, message.sig_id, person.id, before=message.due_at - WEEK
     )
@@ -78,8 +85,8 @@ def is_digest_due(
     if last_sent != monday - WEEK and _was_request_held_back(work, message):
         # There was no digest to add the request to, so this one is the first mention.
         last_sent = None
-    # Someone who has just been asked to reply needs no digest only to be asked again.
-    if _was_asked(work, waiting, message):
+    # The chair needs no digest only to be asked to reply, nor does anyone just asked.
+    if work.caller.actor.role is Role.CHAIR or _was_asked(work, waiting, message):
         waiting = replace(waiting, meeting=None)
     return policy.is_digest_due(
         waiting,

@@ -23,8 +23,7 @@ from support.slack.forms import messages_with
 
 START = datetime(2026, 11, 18, 12, tzinfo=UTC)
 DUE = date(2026, 11, 24)
-# Three days before that is a Saturday, so the reminder comes a day earlier.
-FRIDAY = START + timedelta(days=2)
+DUE_DAY = START + timedelta(days=6)
 
 
 @pytest.fixture
@@ -85,10 +84,10 @@ def test_action_lifecycle_across_two_meetings(slack, convenor, clock, people):
 
 def complete_from_reminder(slack, convenor, clock, member):
     convenor.tick()
-    clock.moment = FRIDAY
+    clock.moment = DUE_DAY
     convenor.tick()
-    slack.wait_until(lambda: dms(member, "write the letter"))
-    member.press(dms(member, "write the letter")[-1], "Done")
+    slack.wait_until(lambda: dms(member, "A reminder about your action"))
+    member.press(dms(member, "A reminder about your action")[-1], "Done")
     slack.wait_until(lambda: action_rows(convenor)[0].done_on)
 
 

@@ -20,8 +20,7 @@ CHANNEL = "CSIG"
 # A Wednesday, 13:00 in the group's time zone.
 START = datetime(2026, 11, 18, 12, tzinfo=UTC)
 DUE = date(2026, 11, 24)
-# Three days before that is a Saturday, so the reminder comes a day earlier.
-FRIDAY = START + timedelta(days=2)
+DUE_DAY = START + timedelta(days=6)
 FIRST = "Send the figures"
 SECOND = "Ask the ministry"
 
@@ -77,7 +76,7 @@ def test_done_button_updates_reminder(slack, convenor, clock, member):
     add_action(convenor, "UMEMBER", FIRST)
     tick(convenor)
 
-    tick_at(convenor, clock, FRIDAY)
+    run_until(convenor, clock, DUE_DAY)
     (reminder,) = dms(member, "A reminder about your action")
     member.press(reminder, "Done")
 
@@ -86,14 +85,14 @@ def test_done_button_updates_reminder(slack, convenor, clock, member):
     assert "action_done" not in blocks(member, "Done. Thank you!")
     run_until(convenor, clock, START + timedelta(days=14))
     assert dms(member, "A reminder about your action") == []
-    assert dms(member, "This week") == []
+    assert len(dms(member, "This week")) == 1  # from before it was done
     assert slack.complaints == []
 
 
 def test_repeated_done_reports_already_done(slack, convenor, clock, member):
     add_action(convenor, "UMEMBER", FIRST)
     tick(convenor)
-    tick_at(convenor, clock, FRIDAY)
+    run_until(convenor, clock, DUE_DAY)
     (reminder,) = dms(member, "A reminder about your action")
     member.press(reminder, "Done")
     slack.wait_until(lambda: dms(member, "Done. Thank you!"))

@@ -1,15 +1,16 @@
-"""Direct messages per person over six months in which nobody presses *Done*.
+"""The messages that nobody asked for, over six months of monthly meetings.
 
-The group meets monthly. Each month, the chair reminds the clusters to reply and posts
-minutes with two actions for the three members, due in two weeks. There is a survey each
-quarter. Bruno replies to the invitations; Clara and David press no button at all, so
-they also get the chair's reminders. Run with ``-s`` to see the counts.
+Each month, the chair reminds the clusters to reply and posts minutes with actions that
+are due in two weeks. There is a survey each quarter. Run with ``-s`` to see the counts.
 """
 
-from collections import Counter
-from datetime import date, timedelta
+from collections import Counter, defaultdict
+from datetime import UTC, date, datetime, time, timedelta
+from zoneinfo import ZoneInfo
 
 import pytest
+
+from bot.features.registry import UPDATES
 
 from support.meetings.months import CHANNEL, received
 
@@ -26,6 +27,15 @@ TASKS = (
     *("order the catering", "find a speaker", "check the licence", "print the badges"),
 )
 MORNING = (9,)
+PRACTICES = (
+    "Vouchers for hospital pilots",
+    "Digital discharge letters",
+    "Video visits for wound care",
+    "A test lab for apps",
+    "Shared data stewards",
+    "Remote heart checks",
+)
+TOPICS = ("procurement", "skills", "funding", "privacy", "exports", "standards")
 
 
 def notes(month, day):
@@ -54,6 +64,7 @@ def reply_to_invitation(months, ref):
 
 @pytest.mark.slow
 def test_direct_messages_per_month(months):
+    """Nobody presses *Done*, and only Bruno replies to the invitations."""
     months.set_up()
     for month, text in enumerate(MEETING_DAYS):
         day = date.fromisoformat(f"2027-{text}")
@@ -88,3 +99,117 @@ def test_direct_messages_per_month(months):
     ]
     assert mentions(months.bruno, TASKS[0])[-1:] == questions
     assert mentions(months.chair, TASKS[0])[-1].ts > questions[0].ts
+
+
+def ordinary_notes(month, day):
+    """Return notes with five new actions, which close those left from last month."""
+    due = day + timedelta(weeks=2)
+    tasks = (
+        f"Bruno to {TASKS[2 * month]}",
+        f"Bruno to {TASKS[2 * month + 1]}",
+        f"Clara to summarise {TOPICS[month]}",
+        f"Anna to present {TOPICS[month - 2]}",
+        f"{'David' if month % 2 else 'Olga'} to research {TOPICS[month - 4]}",
+    )
+    left = (5 * month - 3, 5 * month - 2, 5 * month) if month else ()
+    lines = (
+        f"Monthly call, {day.day} {day:%B %Y}",
+        "Present: Anna, Bruno, Clara, David, Olga\n",
+        *(f"A-{number} done" for number in left),
+        f"\nDecision: We have {month + 3} themes.\n\nActions:",
+        *(f"- {task} by {due.day} {due:%B}" for task in tasks),
+    )
+    return "\n".join(lines)
+
+
+def share_practice(months, author, title):
+    author.command("/practice", "", channel=CHANNEL)
+    values = {
+        "title": title,
+        "what": f"{title} since 2025.",
+        "where": "Portugal",
+        "result": "14 pilots in two years.",
+        "publish": "publish",
+    }
+    months.submit(author, "practice_idea", values)
+    months.stage.message(author, title, "has been submitted")
+
+
+def finish_action(months, owner, number):
+    owner.command("/action", f"done A-{number}", channel=CHANNEL)
+    months.stage.ephemeral(owner, f"A-{number} is done")
+
+
+def play_ordinary_month(months, month, day):
+    def run_until(days):
+        months.run_until(str(day + timedelta(days=days)), MORNING)
+
+    ref = f"M-{month + 1}"
+    run_until(-7)
+    reply_to_invitation(months, ref)
+    months.answer_email("meeting", "yes")
+    run_until(-6)
+    months.remind()
+    run_until(0)
+    start = datetime.combine(day, time(13, 50), ZoneInfo("Europe/Brussels"))
+    months.clock.moment = start.astimezone(UTC)
+    run_until(1)
+    months.send_notes(ordinary_notes(month, day), ref)
+    if month % 3 == 1:
+        send_survey(months)
+    run_until(2)
+    author = months.clara if month % 2 else months.bruno
+    share_practice(months, author, PRACTICES[month])
+    run_until(7)
+    months.chair.command("/practice", f"accept P-{month + 1}", channel=CHANNEL)
+    months.direct_message(author, f"P-{month + 1}", "has been accepted")
+    run_until(14)
+    finish_action(months, months.bruno, 5 * month + 1)
+    finish_action(months, months.chair, 5 * month + 4)
+
+
+def sent_by_kind(months):
+    """Count each recipient's messages, without edits and the channel's threads."""
+    rows = months.rows(
+        "SELECT recipient, kind, ts, thread_key FROM outbox "
+        "WHERE state = 'sent' ORDER BY id"
+    )
+    counts = defaultdict(Counter)
+    seen = set()
+    for address, kind, ts, parent in rows:
+        recipient = address.removeprefix("file:")
+        is_in_thread = recipient == CHANNEL and parent and kind != "call_files"
+        if not (kind in UPDATES or is_in_thread or (recipient, ts) in seen):
+            counts[recipient.partition(":")[0]][kind] += 1
+        seen.add((recipient, ts))
+    return counts
+
+
+@pytest.mark.slow
+@pytest.mark.timeout(600)
+def test_messages_of_an_ordinary_group(months):
+    """Bruno has two actions a month, and Olga takes part by email.
+
+    Both reply to invitations. Bruno and the chair each finish an action on its due
+    date; the others are reported done at the next meeting. Bruno and Clara take turns
+    to share a practice, which the chair accepts five days later. Nobody answers the
+    surveys.
+    """
+    months.set_up()
+    months.add_email_member("Olga Outside")
+    for month, text in enumerate(MEETING_DAYS):
+        play_ordinary_month(months, month, date.fromisoformat(f"2027-{text}"))
+    months.run_until("2027-06-28", MORNING)
+
+    counts = sent_by_kind(months)
+    per_month = {}
+    for recipient, kinds in counts.items():
+        per_month[recipient] = kinds.total() / len(MEETING_DAYS)
+        print(recipient, f"{per_month[recipient]:.1f} a month", dict(kinds))  # noqa: T201
+    assert counts[CHANNEL]["meeting_announced"] == len(MEETING_DAYS)
+    assert counts[CHANNEL]["meeting_reminder"] == 2 * len(MEETING_DAYS)
+    assert per_month.pop(CHANNEL) <= 6
+    assert per_month.pop(months.chair.id) <= 6.5
+    # With a margin: the test delivers alongside the bot's worker, so each can claim one
+    # of two notifications that a single worker would join.
+    assert max(per_month.values()) < 6

@@ -18,12 +18,13 @@ from bot.domain.group.models import Sig
 from bot.domain.meetings import MeetingStatus
 from bot.domain.meetings.recurrence import OnHoliday
 from bot.domain.meetings.views import MeetingFilter
-from bot.domain.scheduling.planning import read_schedule
+from bot.domain.scheduling.planning import SeriesScope, read_schedule
 from bot.domain.scheduling.views import HolidayChoice
 from bot.services.meetings import queries as meeting_queries
 from bot.services.meetings.calendars import announced_at
 from bot.services.scheduling import commands as scheduling_commands
 from bot.services.scheduling import creation
+from bot.services.scheduling import series as series_service
 from storage.common.database import open_database
 from storage.group import clusters, sigs
 from storage.meetings import records as meetings
@@ -106,6 +107,31 @@ def test_next_meeting_is_announced_after_the_current_one(database, chair, sig):
 
     assert second.starts_at - first.starts_at == timedelta(weeks=4)
     assert announced_at(second, now=first.starts_at) >= first.ends_at
+
+
+@pytest.mark.parametrize(
+    ("reminders", "weeks"),
+    [(None, 2), ([], 2), (["14400"], 2), (["20160", "7200", "1440", "15"], 4)],
+)
+def test_invitation_comes_before_any_reminder(database, chair, reminders, weeks):
+    result = schedule(database, chair, reminders=reminders)
+    first, second, _ = result.meetings
+
+    due = announced_at(second, now=NOW, series=result.series)
+
+    assert second.starts_at.date() - due.date() == timedelta(weeks=weeks)
+    assert announced_at(first, now=NOW, series=result.series) == NOW
+
+
+def test_changed_series_keeps_the_reminders_of_an_earlier_release(database, chair):
+    old = schedule(database, chair, reminders=["20160", "7200", "1440", "15"]).series
+
+    change = series_service.preview(
+        database, clock, chair, number=1, scope=SeriesScope.ALL, values=FORM
+    )
+
+    assert old.reminder_minutes is None
+    assert change.series.lead_times == (20160, 7200, 1440, 15)
 
 
 def test_schedule_is_idempotent_on_nonce(database, chair, sig):
@@ -205,7 +231,7 @@ def test_unknown_zone_does_not_block_other_series(database, chair, sig):
 @pytest.mark.parametrize(
     ("selected", "expected"),
     [
-        (None, None),
+        (None, (1440, 15)),
         (["20160", "7200", "1440", "15"], None),
         (["15", "2880"], (2880, 15)),
         ([], ()),

@@ -1,11 +1,14 @@
 """A new group in an empty workspace, with a clock that runs day by day."""
 
 import json
+import re
 import sqlite3
 from contextlib import closing
 from datetime import UTC, datetime, timedelta
 
 from bot.cli import first_day
+
+from support.mail.web_client import visit
 
 CHANNEL = "CSIG"
 START = datetime(2027, 1, 4, 9, tzinfo=UTC)
@@ -87,9 +90,36 @@ class Months:
         self.slack.wait_until(lambda: not self.is_sending())
 
     def is_sending(self):
+        return bool(self.rows("SELECT 1 FROM outbox WHERE state = 'claimed'"))
+
+    def rows(self, query):
         with closing(sqlite3.connect(self.stage.folder / "convenor.db")) as database:
-            query = "SELECT 1 FROM outbox WHERE state = 'claimed'"
-            return database.execute(query).fetchone() is not None
+            return database.execute(query).fetchall()
+
+    def add_email_member(self, name):
+        """Add a cluster whose representative has no Slack, and let them agree."""
+        chair = self.chair
+        chair.command("/sig", "clusters add", channel=CHANNEL)
+        self.submit(chair, "", {"name": "Island Health", "country": "MT"})
+        while chair.view is not None:
+            assert chair.submit().errors == {}
+        chair.command("/sig", "mail", channel=CHANNEL)
+        label = "Add someone without Slack"
+        chair.press(self.stage.ephemeral(chair, label), label)
+        values = {
+            "name": name,
+            "cluster": "Island Health",
+            "email": "office@example.org",
+        }
+        self.submit(chair, "mail_other", values)
+        self.answer_email("agree", "send")
+
+    def answer_email(self, purpose, button):
+        """Submit the page behind the latest emailed link of this kind."""
+        self.settle()
+        mailbox = visit(f"{self.slack.url}/play/state").source
+        link = re.search(rf'http[^"]+/answer/{purpose}-[^"]+', mailbox)[0]
+        assert visit(link, **visit(link).hidden, do=button).status == 200
 
     def send_notes(self, text, ref):
         """Paste notes in reply to the bot's request, and save them."""
