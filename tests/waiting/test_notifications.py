@@ -383,6 +383,14 @@ def test_invitation_prompts_a_digest_unless_the_reader_was_nudged(group):
         assert is_digest_due(group, MONDAY, "other", Waiting(meeting=meeting)), name
 
 
+def test_invitation_prompts_a_digest_only_in_its_week_and_not_for_the_chair(group):
+    waiting = Waiting(meeting=add_meeting(group.database, group.sig.id, days=4))
+
+    assert is_digest_due(group, MONDAY, "other", waiting)
+    assert not is_digest_due(group, MONDAY - WEEK, "other", waiting)
+    assert not is_digest_due(group, MONDAY, "chair", waiting)
+
+
 def test_assignment_lists_the_readers_new_open_actions_from_others(group, database):
     group.add("Earlier")
     first = group.add("New")

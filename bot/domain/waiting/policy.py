@@ -82,7 +82,7 @@ def is_digest_due(
     someone whose colleague is asked to reply for the cluster.
     """
     own = _own_items(waiting, zone, replies_for_cluster=replies_for_cluster)
-    due_dates = [item.due_on for item in own if not _is_later_action(item, today)]
+    due_dates = [item.due_on for item in own if not _can_wait(item, today)]
     if any(day and today <= day < today + WEEK for day in due_dates):
         return True
     if waiting.in_question(today) or _has_urgent_decision(waiting, last_sent):
@@ -106,9 +106,10 @@ def _own_items(
             yield item
 
 
-def _is_later_action(item: WaitingItem, today: date) -> bool:
-    """Whether it is an action that will prompt the digest of a later week."""
-    return item.kind is ItemKind.ACTION and (item.due_on or today) >= today + WEEK
+def _can_wait(item: WaitingItem, today: date) -> bool:
+    """Whether it is an action or meeting that will prompt a later week's digest."""
+    has_own_notice = item.kind in {ItemKind.ACTION, ItemKind.INVITATION}
+    return has_own_notice and (item.due_on or today) >= today + WEEK
 
 
 def _has_urgent_decision(waiting: Waiting, last_sent: date | None) -> bool:

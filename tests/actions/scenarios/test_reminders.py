@@ -77,6 +77,7 @@ def test_done_button_updates_reminder(slack, convenor, clock, member):
     tick(convenor)
 
     run_until(convenor, clock, DUE_DAY)
+    assert FIRST in blocks(member, "This week")
     (reminder,) = dms(member, "A reminder about your action")
     member.press(reminder, "Done")
 
@@ -85,7 +86,7 @@ def test_done_button_updates_reminder(slack, convenor, clock, member):
     assert "action_done" not in blocks(member, "Done. Thank you!")
     run_until(convenor, clock, START + timedelta(days=14))
     assert dms(member, "A reminder about your action") == []
-    assert len(dms(member, "This week")) == 1  # from before it was done
+    assert dms(member, "This week") == []
     assert slack.complaints == []
 
 
@@ -175,7 +176,8 @@ def test_invitation_is_answered_from_the_digest(slack, convenor, clock, member):
     sig = load_group(convenor)
     with convenor.deps.db.begin() as session:
         work = UnitOfWork(session=session, sig=sig, now=clock())
-        meeting = scheduling_commands.create(work, make_meeting())
+        next_week = make_meeting(DUE_DAY.replace(tzinfo=None))
+        meeting = scheduling_commands.create(work, next_week)
     tick(convenor)
     run_until(convenor, clock, START + timedelta(days=5))
     (digest,) = dms(member, "This week")

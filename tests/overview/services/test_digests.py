@@ -274,7 +274,7 @@ def test_sent_digest_drops_completed_actions(database, sig, owner):
 
 
 def test_digest_omits_meeting_after_rsvp(database, sig, owner):
-    meeting = schedule(database, sig, datetime(2026, 12, 4, 10))  # noqa: DTZ001 - wall time
+    meeting = schedule(database, sig, datetime(2026, 11, 27, 10))  # noqa: DTZ001 - wall time
     add_member(database, sig, "USILENT")
     caller = find_caller(database, sig, "UOWNER")
     rsvps.answer(database, lambda: START, caller, meeting_id=meeting.id, rsvp="yes")
@@ -301,7 +301,7 @@ def test_digest_lists_this_weeks_meeting(
 
 
 def test_guest_is_asked_only_about_invited_meetings(database, sig):
-    schedule(database, sig, datetime(2026, 12, 4, 10))  # noqa: DTZ001 - wall time
+    schedule(database, sig, datetime(2026, 11, 27, 10))  # noqa: DTZ001 - wall time
     add_member(database, sig, "UINVITED", Role.EXTERNAL, meetings=(1,))
     add_member(database, sig, "UELSE", Role.EXTERNAL, meetings=(2,))
 
