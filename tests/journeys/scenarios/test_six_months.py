@@ -4,12 +4,14 @@ Each month, the chair reminds the clusters to reply and posts minutes with actio
 are due in two weeks. There is a survey each quarter. Run with ``-s`` to see the counts.
 """
 
+import threading
 from collections import Counter, defaultdict
 from datetime import UTC, date, datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
 import pytest
 
+from bot.delivery.worker import OutboxWorker
 from bot.features.registry import UPDATES
 
 from support.meetings.months import CHANNEL, received
@@ -99,6 +101,19 @@ def test_direct_messages_per_month(months):
     ]
     assert mentions(months.bruno, TASKS[0])[-1:] == questions
     assert mentions(months.chair, TASKS[0])[-1].ts > questions[0].ts
+
+
+@pytest.fixture(autouse=True)
+def one_sender(monkeypatch):
+    """Take turns with the bot's worker, or each could send half of a joined message."""
+    lock = threading.Lock()
+    deliver = OutboxWorker.deliver_due
+
+    def deliver_in_turn(worker):
+        with lock:
+            return deliver(worker)
+
+    monkeypatch.setattr(OutboxWorker, "deliver_due", deliver_in_turn)
 
 
 def ordinary_notes(month, day):
@@ -210,6 +225,4 @@ def test_messages_of_an_ordinary_group(months):
     assert counts[CHANNEL]["meeting_reminder"] == 2 * len(MEETING_DAYS)
     assert per_month.pop(CHANNEL) <= 6
     assert per_month.pop(months.chair.id) <= 6.5
-    # With a margin: the test delivers alongside the bot's worker, so each can claim one
-    # of two notifications that a single worker would join.
-    assert max(per_month.values()) < 6
+    assert max(per_month.values()) <= 5
