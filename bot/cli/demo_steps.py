@@ -13,7 +13,7 @@ _LATER_STEPS = (
         "Type “/action I will book a room by tomorrow” and save it. Then type /action "
         "list and select “Done” beside it."
     ),
-    "Type /whitepaper draft. Accept the new practice when asked, and open the PDF.",
+    "Type /whitepaper draft. Accept the new practice to add it, and open the PDF.",
     (
         "Download the Word draft from the channel and correct a sentence in a "
         "practice. Attach the file in the channel and select “Import”."

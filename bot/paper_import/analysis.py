@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator
 from dataclasses import replace
+from functools import partial
 
 from bot.domain.common.comparing.diff import similarity
 from bot.domain.common.folding import letters_only
@@ -107,7 +108,9 @@ class PrintedAnalysis:
         if block in self._written:
             return ""
         item = Quotation.parse(block)
-        for original in self._generated:
+        # A practice may be quoted under several obstacles.
+        closest = sorted(self._generated, key=partial(similarity, block), reverse=True)
+        for original in closest:
             quoted = Quotation.parse(original)
             if item and quoted:
                 is_same = item.ref == quoted.ref

@@ -56,13 +56,11 @@ def bind(on: Router) -> None:
 
 def edit_command(request: Request, name: str) -> None:
     reference, _, rest = name.partition(" ")
-    # A button that runs this command, as in the editor's check, may be about any field.
-    is_typed = "is_replayed" not in request.args.body
     open_long_form(
         request,
         find_practice(request, reference),
         details=rest == "details",
-        prefers_short=is_typed,
+        prefers_short=True,
     )
     request.report_unused(rest.removesuffix("details"))
 

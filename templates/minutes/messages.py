@@ -184,7 +184,10 @@ def _other_buttons(
     value = _value(record)
     status = record.meeting.minutes_status
     if may_write and status is not MinutesStatus.APPROVED:
-        yield add_button(sig_id, record.meeting)
+        add = add_button(sig_id, record.meeting)
+        if record.newest:
+            add.style = None  # it goes under More once there are minutes
+        yield add
         if record.newest:
             yield button("Edit lists", EDIT_LISTS, value)
         yield button("Upload text", UPLOAD, value)

@@ -188,7 +188,8 @@ def preview(erasure: ErasurePreview, retention: RetentionPeriods) -> TextByHeadi
             "request deletion in each group."
         ),
         "What I can't delete": (
-            "images, files and emails already sent, direct messages with me, and "
+            "images, files and emails already sent (except my own minutes in Slack), "
+            "direct messages with me, and "
             f"what people have written in Slack. {backups} The server's administrator "
             "may have other copies."
         ),

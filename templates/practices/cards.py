@@ -14,7 +14,7 @@ from bot.domain.practices import (
     PracticeStatus,
     Visibility,
 )
-from bot.domain.practices.models import DECIDED, REMOVED, PracticeEvent
+from bot.domain.practices.models import DECIDED, EDITABLE, REMOVED, PracticeEvent
 from bot.domain.practices.reopening import REOPENING_EVENTS
 from bot.domain.practices.short_form import place_of
 from bot.domain.practices.validation import missing_fields
@@ -166,7 +166,7 @@ def reading_view(
 
 
 def own_practices(practices: Sequence[Practice]) -> Post:
-    """List a user's drafts and practices, each with a button to open it."""
+    """List a user's drafts and practices, each with a button to edit or open it."""
     if not practices:
         return paragraph("You haven't shared any practices yet.", share_button())
     lines = [
@@ -179,7 +179,9 @@ def own_practices(practices: Sequence[Practice]) -> Post:
     for practice in practices[:_MAX_ROWS]:
         title = formatting.title(practice, _TITLE_LIMIT)
         line = f"*{practice.ref}* {title} — {practice.status.word}"
-        rows.append(section(line, practice_buttons.open_button(practice)))
+        is_current = practice.status in EDITABLE
+        control = practice_buttons.edit if is_current else practice_buttons.open_button
+        rows.append(section(line, control(practice)))
     return Post.of(
         f"*{head}*", rows, text=fallback_text(head, *lines, limit=_FALLBACK_LIMIT)
     )

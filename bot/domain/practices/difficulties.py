@@ -17,13 +17,14 @@ DIFFICULTY_KINDS = {
 }
 _KEYWORDS = {
     "funding": r"funding|financing|money|budget|\bgrants?\b",
-    "reimbursement": r"reimburs|tariff",
-    "staff": r"staff|workforce|personnel|recruit",
+    "reimbursement": r"reimburs|tariff|insurer",
+    "staff": r"staff|workforce|personnel|recruit|(?:no|few|short of) nurses",
     "training": r"\btraining|skills?\b",
     "regulation": r"legal\b|regulat|certification|\bliability|state.aid|\b(?:m|iv)dr\b",
     "data_protection": r"data protection|gdpr|privacy",
     "procurement": r"procurement|tender",
-    "interoperability": r"interoperab|interface|exchange data|data exchange",
+    "interoperability": r"interoperab|interface|integration|exchange data",
+    "uptake": r"uptake|adoption|reluctan|(?:not |dis)trust|refused? to use",
     "language": r"language",
 }
 

@@ -37,7 +37,7 @@ def printed(paper: Document, text: str) -> str:
     quoted = obstacles.quoted(shared, text)
     parts = [commentary.filled(own.opening, TABLE, _table(shared, paper))]
     for kind in kinds:
-        items = "\n".join(_quotation(box, kind) for box in quoted.get(kind, ()))
+        items = "\n".join(attributed_quotation(*each) for each in quoted.get(kind, ()))
         if body := commentary.filled(own.obstacles.get(kind, ""), QUOTATIONS, items):
             parts += [commentary.heading(kind), body]
     return commentary.joined([*parts, own.closing])
@@ -77,10 +77,6 @@ def attributed_quotation(box: CaseBox, text: str) -> str:
     source = markdown_inline(f"({where}, {box.ref})" if where else f"({box.ref})")
     quote = markdown_inline(f"“{words.full_stop(text)}”")
     return f"- *{title}* {source}: {quote}"
-
-
-def _quotation(box: CaseBox, kind: str) -> str:
-    return attributed_quotation(box, obstacles.excerpt(box, kind))
 
 
 def _table(shared: Sequence[Obstacle], paper: Document) -> str:

@@ -69,7 +69,7 @@ def test_more_options_keeps_input(slack, chair):
 
     expand_form(slack, chair)
 
-    assert len(input_names(chair.view)) == 15
+    assert len(input_names(chair.view)) == 16
     state = chair.view["state"]["values"]
     assert state["title"]["value"]["value"] == "Kick-off"
     assert state["day"]["value"]["selected_date"] == "2027-02-09"

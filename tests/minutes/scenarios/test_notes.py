@@ -432,7 +432,7 @@ def test_absent_cluster_gets_recap_in_digest(group, slack):
 def test_digest_suppresses_nudges_that_week(empty_group, slack):
     piet = slack.person("UOTHER")
     monday = SECOND - timedelta(days=8)
-    empty_group.schedule(SECOND)
+    empty_group.schedule(monday + timedelta(days=4))
     empty_group.advance_to(monday - timedelta(days=1))
     empty_group.advance_to(monday)
 

@@ -70,6 +70,17 @@ def test_own_notes_and_their_file_name(group, name):
     assert "eber" not in kept(group).replace("Webersson", "")
 
 
+@pytest.mark.parametrize(
+    ("first", "stays"), [("Jonas", False), ("Anna", True), ("May", True)]
+)
+def test_first_name_goes_with_the_full_name_unless_it_is_ambiguous(group, first, stays):
+    erase(group, f"{first} Weber")
+
+    view = group.preview(1, f"{first} Weber showed the plan. We wait for {first}.")
+
+    assert (first in view.draft.text) is stays
+
+
 def test_thread_is_read_again(group):
     def read(*texts):
         replies = [

@@ -1,6 +1,7 @@
 """Editing a practice: by its author, concurrently and repeatedly."""
 
 from dataclasses import replace
+from functools import partial
 
 import pytest
 
@@ -225,3 +226,17 @@ def test_short_form_warns_about_new_contact_details(slack, convenor):
 
     assert "looks like contact details" in str(member.view)
     assert load_practice(convenor).content == before.content
+
+
+def test_own_list_and_plain_words_lead_to_the_short_form(slack, convenor):
+    member, _ = open_short_edit(slack, convenor)
+    member.close_view()
+    direct = slack.workspace.direct_channel(member.id).id
+    member.command("/practice", "mine", channel=direct)
+    member.say(direct, "edit P-1")
+
+    for text, label in (("Your practices", "Edit"), ("Edit P-1?", "Yes")):
+        (message,) = slack.wait_until(partial(messages_with, member, direct, text))
+        member.press(message, label)
+        assert slack.wait_until(lambda: member.view)["callback_id"] == "practice_idea"
+        member.close_view()

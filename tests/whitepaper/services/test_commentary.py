@@ -37,14 +37,14 @@ def paper(sqlite_database):
     return seed_records(sqlite_database, add_reports)
 
 
-def test_table_counts_the_shared_obstacles_and_no_practice_is_quoted_twice(paper):
+def test_table_counts_the_shared_obstacles_and_nothing_is_quoted_twice(paper):
     text = analysis(paper)
 
     assert "| Funding | 3 (P-3, P-4 and P-6) | Estonia and Latvia | None |" in text
     assert "Language" not in text
     assert re.findall(r"### \w+|P-\d(?=\): )", text) == [
         *("### Funding", "P-3", "P-6"),
-        *("### Staffing", "P-5"),
+        *("### Staffing", "P-5", "P-4"),
     ]
 
 
@@ -247,10 +247,18 @@ def test_summary_and_analysis_agree_in_three_editions(paper):
     assert "Nobody pays" not in text
 
 
-def test_only_the_sentences_about_an_obstacle_are_quoted(paper):
-    paper.edit_in_slack(6, difficulties="Language was hard. We had no money. It hurt.")
+def test_each_obstacle_quotes_its_own_sentence_and_corrects_only_that(paper):
+    withdraw(paper, 6)
+    text = "It worked well. We had no money. Our staff was leaving."
+    paper.edit_in_slack(4, difficulties=text)
+    assert "P-4): “We had no money.”" in under(paper, "Funding")
+    assert "P-4): “Our staff was leaving.”" in under(paper, "Staffing")
 
-    assert "P-6): “We had no money. It hurt.”" in under(paper, "Funding")
+    edited = paper.draft().replace("“Our staff was", "“Our staff were")
+    paper.import_draft(edited.replace("no money.”", "no funds.”"), paper.chair)
+
+    corrected = "It worked well. We had no funds. Our staff were leaving."
+    assert paper.practice(4).content.difficulties == corrected
 
 
 def test_commentary_is_reported_when_a_quotation_beside_it_has_gone(paper):

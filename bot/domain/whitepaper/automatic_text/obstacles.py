@@ -1,6 +1,6 @@
 """The obstacles that practices share, by the kinds of difficulty that people chose."""
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from bot.domain.common.sentences import split
@@ -64,54 +64,40 @@ def unanswered(
     return [obstacle for obstacle in obstacles if obstacle.kind not in answered]
 
 
-def quoted(obstacles: Sequence[Obstacle], written: str) -> dict[str, list[CaseBox]]:
-    """Choose whom to quote by kind: none twice, nor any that ``written`` does."""
-    chosen: dict[str, list[CaseBox]] = {obstacle.kind: [] for obstacle in obstacles}
-    taken = quoted_refs(written)
-    # In turns and the rarest first, so that a common one leaves some for the others.
-    for obstacle in [*reversed(obstacles)] * _MAX_QUOTATIONS:
+class Excerpt(NamedTuple):
+    """A practice's words about one obstacle."""
+
+    box: CaseBox
+    text: str
+
+
+def quoted(obstacles: Sequence[Obstacle], written: str) -> dict[str, list[Excerpt]]:
+    """Choose the quotations by kind: none twice, and no practice that editors quote."""
+    chosen: dict[str, list[Excerpt]] = {obstacle.kind: [] for obstacle in obstacles}
+    by_editors = quoted_refs(written)
+    taken = set[str]()
+    # In turns, so that the most common obstacle leaves some for the others.
+    for obstacle in [*obstacles] * _MAX_QUOTATIONS:
         own = chosen[obstacle.kind]
-        countries = {box.content.country for box in own}
-        free = [box for box in _quotable(obstacle) if box.ref not in taken]
-        free.sort(key=lambda box: box.content.country in countries)
-        if free:
-            own.append(min(free, key=lambda box: len(box.content.difficulty_kinds)))
-            taken.add(own[-1].ref)
+        refs = by_editors | {each.box.ref for each in own}
+        countries = {each.box.content.country for each in own}
+        boxes = [box for box in obstacle.boxes if box.ref not in refs]
+        boxes.sort(key=lambda box: box.content.country in countries)
+        boxes.sort(key=lambda box: len(box.content.difficulty_kinds) > 1)
+        for excerpt in _excerpts(boxes, obstacle.label):
+            if excerpt.text and excerpt.text not in taken:
+                own.append(excerpt)
+                taken.add(excerpt.text)
+                break
     return chosen
 
 
-def _quotable(obstacle: Obstacle) -> list[CaseBox]:
-    """Return the practices whose words are about an obstacle, or else may be."""
-    clear = []
-    unclear = []
-    for box in (each for each in obstacle.boxes if each.content.difficulties):
-        named = _named_kinds(box, on_one_line(box.content.difficulties))
-        if obstacle.kind in named or len(box.content.difficulty_kinds) == 1:
-            clear.append(box)
-        elif not named:
-            unclear.append(box)
-    return clear or unclear
-
-
-def excerpt(box: CaseBox, kind: str) -> str:
-    """Return a difficulty without the sentences that turn to its other kinds."""
-    text = on_one_line(box.content.difficulties)
-    chosen = list[str]()
-    is_on_topic = True
-    for sentence in split(text):
-        if named := _named_kinds(box, sentence):
-            is_on_topic = kind in named
-        if is_on_topic:
-            chosen.append(sentence)
-        elif kind in _named_kinds(box, " ".join(chosen)):
-            break
+def _excerpts(boxes: Iterable[CaseBox], label: str) -> Iterator[Excerpt]:
+    """Yield a difficulty whole if it has one kind, or else its sentences on this."""
+    for box in boxes:
+        text = on_one_line(box.content.difficulties)
+        if len(box.content.difficulty_kinds) == 1:
+            yield Excerpt(box, text)
         else:
-            chosen.clear()
-    return " ".join(chosen) or text
-
-
-def _named_kinds(box: CaseBox, text: str) -> set[str]:
-    labels = suggested_kinds(text)
-    return {
-        k for k in box.content.difficulty_kinds if DIFFICULTY_KINDS.get(k) in labels
-    }
+            sentences = (each for each in split(text) if label in suggested_kinds(each))
+            yield from (Excerpt(box, sentence) for sentence in sentences)

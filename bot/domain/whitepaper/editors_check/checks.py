@@ -268,7 +268,7 @@ def _check_commentary(
             gone = quoted_refs(earlier.get(kind, "")) - quoted_refs(text)
             if kind not in today:
                 yield EditorFinding(PaperProblem.OUTDATED_OBSTACLE, section, label)
-            elif refs := tuple(sorted(gone - {box.ref for box in today[kind]})):
+            elif refs := tuple(sorted(gone - {each.box.ref for each in today[kind]})):
                 yield EditorFinding(PaperProblem.QUOTATION_GONE, section, label, refs)
 
 

@@ -1,5 +1,6 @@
 """Keeps notes from before an erasure from bringing the name back."""
 
+import calendar
 import html
 import re
 from collections.abc import Iterator, Sequence
@@ -56,7 +57,19 @@ def redact(work: UnitOfWork, text: str, names: SlackNames, *, is_old: bool) -> s
         for words in in_gaps
         if is_old and not _best_form(words, members) and _fills_gap(words, text, lines)
     ]
-    return redact_words(text, short_forms, members)
+    parts = [*_parts_of_names(people, text, members)] if is_old else []
+    return redact_words(text, short_forms + parts, members)
+
+
+def _parts_of_names(
+    people: PersonIdentifiers, text: str, members: Sequence[str]
+) -> Iterator[str]:
+    """Yield the first names and surnames that would give away who has been removed."""
+    for mention in people.doubtful_mentions(text):
+        words = text[mention.start : mention.end]
+        is_ambiguous = words in calendar.month_name[1:] or _best_form(words, members)
+        if mention.form is NameForm.PART and words.istitle() and not is_ambiguous:
+            yield words
 
 
 def redact_file_name(work: UnitOfWork, name: str, names: SlackNames) -> str:
