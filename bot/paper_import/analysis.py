@@ -27,6 +27,7 @@ _BLOCK = re.compile(
 _OMISSION = re.compile(r"…|\.\.\.")
 _MIN_SIMILARITY = 80
 _MIN_CORRECTED_SHARE = 0.6
+_MIN_CORRECTED_SIMILARITY = 50
 
 
 class PrintedAnalysis:
@@ -60,7 +61,8 @@ class PrintedAnalysis:
     def corrections(self, text: SectionText) -> Iterator[tuple[Quotation, str]]:
         """Yield each reworded quotation with its new words; a cut is no correction."""
         for block in _BLOCK.findall(text.edited):
-            old = Quotation.parse(self._original(block))
+            original = self._original(block)
+            old = Quotation.parse(original)
             new = Quotation.parse(block)
             if old is None or new is None or block in text.region.body:
                 continue
@@ -69,7 +71,8 @@ class PrintedAnalysis:
                 or new.words.rstrip(".") in old.words
                 or _OMISSION.findall(new.words) != _OMISSION.findall(old.words)
             )
-            if not is_cut:
+            is_other = similarity(old.words, new.words) < _MIN_CORRECTED_SIMILARITY
+            if not (is_cut or is_other or original in text.edited):
                 yield old, new.words
 
     def _own_words(self, text: str) -> str:

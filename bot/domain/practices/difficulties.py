@@ -16,10 +16,10 @@ DIFFICULTY_KINDS = {
     "language": "Language",
 }
 _KEYWORDS = {
-    "funding": r"funding|financing|money|budget|\bgrants?\b",
+    "funding": r"funding|financing|money|budget|\bgrants?\b|(?:nobody|no one) pa[iy]",
     "reimbursement": r"reimburs|tariff|insurer",
-    "staff": r"staff|workforce|personnel|recruit|(?:no|few|short of) nurses",
-    "training": r"\btraining|skills?\b",
+    "staff": r"staff|workforce|personnel|recruit|(?:no|few|short of) nurses|no time",
+    "training": r"\btraining|skills?\b|know how to",
     "regulation": r"legal\b|regulat|certification|\bliability|state.aid|\b(?:m|iv)dr\b",
     "data_protection": r"data protection|gdpr|privacy",
     "procurement": r"procurement|tender",

@@ -17,6 +17,7 @@ from bot.domain.overview.home import (
 )
 from bot.domain.polls import Poll
 from bot.domain.practices import Practice, PracticeStatus
+from bot.domain.practices.models import EDITABLE
 from bot.domain.recommendations.rounds import RecommendationRecord
 from bot.domain.whitepaper import Section
 from templates.actions import formatting as action_formatting
@@ -43,9 +44,9 @@ _SHARES = {
     ActionInvolvement.HELPS: "you're helping",
 }
 _PRACTICE_BUTTONS = {
+    **dict.fromkeys(EDITABLE, ("Edit", practice_buttons.EDIT)),
     PracticeStatus.DRAFT: ("Continue", practice_buttons.CONTINUE),
     PracticeStatus.IDEA: ("Complete", practice_buttons.COMPLETE),
-    PracticeStatus.CHANGES_REQUESTED: ("Edit", practice_buttons.EDIT),
 }
 
 

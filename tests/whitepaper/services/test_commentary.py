@@ -143,6 +143,8 @@ def test_corrected_quotation_conflicts_with_its_authors_correction(paper):
         ("“The grant ends in May.”", "“The grant ends in May.” (sic)"),
         ("(Estonia, P-3): “The grant", "(Estonia): “The grant"),
         ("- *Home calls* (Estonia, P-3): “The grant ends in May.”\n", ""),
+        ("“The grant ends in May.”", "“People like Home calls.”"),
+        ("in May.”\n", "in May.”\n- Home calls (P-3): “The loan ends in May.”\n"),
         ("| Funding | 3", "| Funding | 7"),
         (TABLE, "| Barrier | Cases"),
         ("### Funding", "### Money"),
@@ -249,7 +251,7 @@ def test_summary_and_analysis_agree_in_three_editions(paper):
 
 def test_each_obstacle_quotes_its_own_sentence_and_corrects_only_that(paper):
     withdraw(paper, 6)
-    text = "It worked well. We had no money. Our staff was leaving."
+    text = "Money! We had no money. Our staff was leaving."
     paper.edit_in_slack(4, difficulties=text)
     assert "P-4): “We had no money.”" in under(paper, "Funding")
     assert "P-4): “Our staff was leaving.”" in under(paper, "Staffing")
@@ -257,7 +259,7 @@ def test_each_obstacle_quotes_its_own_sentence_and_corrects_only_that(paper):
     edited = paper.draft().replace("“Our staff was", "“Our staff were")
     paper.import_draft(edited.replace("no money.”", "no funds.”"), paper.chair)
 
-    corrected = "It worked well. We had no funds. Our staff were leaving."
+    corrected = "Money! We had no funds. Our staff were leaving."
     assert paper.practice(4).content.difficulties == corrected
 
 

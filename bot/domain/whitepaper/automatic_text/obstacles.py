@@ -10,6 +10,7 @@ from bot.domain.whitepaper.automatic_text.quotations import quoted_refs
 from bot.domain.whitepaper.document import CaseBox
 
 _MAX_QUOTATIONS = 2
+_MIN_WORDS = 4
 
 
 class Obstacle(NamedTuple):
@@ -98,6 +99,8 @@ def _excerpts(boxes: Iterable[CaseBox], label: str) -> Iterator[Excerpt]:
         text = on_one_line(box.content.difficulties)
         if len(box.content.difficulty_kinds) == 1:
             yield Excerpt(box, text)
-        else:
-            sentences = (each for each in split(text) if label in suggested_kinds(each))
-            yield from (Excerpt(box, sentence) for sentence in sentences)
+            continue
+        for sentence in split(text):
+            stands_alone = len(sentence.split()) >= _MIN_WORDS
+            if stands_alone and label in suggested_kinds(sentence):
+                yield Excerpt(box, sentence)

@@ -9,6 +9,7 @@ _ITEM = re.compile(
 )
 # We end each quotation with a full stop, which an editor may move past the mark.
 _END = re.compile(r"(?<=[.!?…])[)”\"]* ?[”\"“»\u2019']|[”\"“»\u2019'](?=[.,;]|$)")
+_MAX_INNER = 20
 
 
 class Quotation(NamedTuple):
@@ -22,12 +23,13 @@ class Quotation(NamedTuple):
     @classmethod
     def parse(cls, item: str) -> Self | None:
         """Read a list item, whichever quotation marks it has."""
-        match = _ITEM.fullmatch(" ".join(item.split()))
+        match = _ITEM.fullmatch(" ".join(item.split())) if "):" in item else None
         if match is None:
             return None
         rest = match["rest"]
         ends = [mark.end() - 1 for mark in _END.finditer(rest)] or [len(rest)]
-        end = next((at for at in ends if _is_balanced(rest[:at])), ends[-1])
+        balanced = (at for at in ends[:_MAX_INNER] if _is_balanced(rest[:at]))
+        end = next(balanced, ends[-1])
         remark = match["before"] + rest[end + 1 :].lstrip(".,; ")
         return cls(match["ref"], match["source"], rest[:end].strip(), remark.strip())
 

@@ -260,6 +260,8 @@ def _check_commentary(
 ) -> Iterator[EditorFinding]:
     """Report commentary that may refer to an obstacle or quotation that has gone."""
     for section, own in _commentaries(paper):
+        if not own.obstacles:
+            continue
         today = obstacles.quoted(obstacles.shared(paper.register), own.text())
         seen = former_records.analysis_as_seen(snapshot, section) if snapshot else ""
         earlier = Commentary.parse(seen).obstacles
