@@ -502,7 +502,8 @@ def test_notes_in_direct_message_are_recognised(group):
 def test_deferred_question_is_included_in_next_digest(empty_group, slack):
     piet = slack.person("UOTHER")
     monday = SECOND - timedelta(days=15)
-    # A meeting in each of the next two weeks gives both of them a digest.
+    # A meeting in each of three weeks gives each of them a digest.
+    empty_group.schedule(monday + timedelta(days=4))
     empty_group.schedule(SECOND - timedelta(days=7))
     empty_group.schedule(SECOND)
     empty_group.advance_to(monday - timedelta(days=1))
