@@ -70,9 +70,9 @@ def _dates(series: Series, preview: Schedule | SeriesChange) -> Iterable[Content
     """Yield the recurrence in words, followed by the next dates."""
     reminded = "No reminders will be posted in the channel."
     if leads := join_words(
-        [meeting_formatting.lead_time(n) for n in series.lead_times]
+        [f"{meeting_formatting.lead_time(n)} before" for n in series.lead_times]
     ):
-        reminded = f"I'll post a reminder in the channel {leads} before each meeting."
+        reminded = f"I'll post a reminder in the channel {leads} each meeting."
     rule = f"{sentence_case(meeting_formatting.recurrence(series))}."
     if isinstance(preview, SeriesChange) and (address := safe_url(series.join_url)):
         rule += f"\nJoin link: <{address}>"

@@ -110,7 +110,9 @@ def test_series_is_previewed_saved_and_announced(slack, convenor, chair):
 
     assert reopened == preview
     assert "On the second Tuesday of every month at 14:00 Brussels time" in preview
-    assert "I'll post a reminder in the channel 7 days and 1 hour before" in preview
+    assert (
+        "I'll post a reminder in the channel 7 days before and 1 hour before" in preview
+    )
     assert preview.count("13:00 in Lisbon · 15:00 in Tallinn") == 1
     assert preview.count("14:00") == 1
     assert preview.count("• Tuesday ") == 6
