@@ -36,6 +36,7 @@ _BY_HAND = (
 _NOT_FOUND = (
     "It couldn't be found. It may arrive late, or the history may be unreadable."
 )
+_READ_EDIT_TIME = "Read when the message was edited"
 _ARRIVAL_SECONDS = 3
 # The clock has just been checked, so the lookup needn't read earlier conversations.
 _CLOCK_ERROR = timedelta(minutes=5)
@@ -70,6 +71,7 @@ class RoundTrip:
         )
         self._file_name = f"convenor-test-{nonce}.txt"
         self._posted: MessageLocation | None = None
+        self._is_updated = False
         self._file_id: str | None = None
         self._file_ts: str | None = None
         self._deletions: list[tuple[str, Callable[[], None]]] = []
@@ -91,6 +93,10 @@ class RoundTrip:
             return
         self._step("Update the message", partial(self._update, posted))
         self._step("Find the message by its metadata", partial(self._find, posted))
+        if self._is_updated:
+            self._step(_READ_EDIT_TIME, partial(self._read_edit_time, posted))
+        else:
+            self._skip(_READ_EDIT_TIME)
         self._step("Upload a file", partial(self._upload, posted))
         if self._file_id:
             self._step("Find the file's message", partial(self._find_file, posted))
@@ -141,6 +147,20 @@ class RoundTrip:
         earlier = replace(self._message, channel_id=posted.channel, ts=posted.ts)
         post = Post.of(_TEXT, "It has been updated.")
         with_retries(lambda: self._poster.update(earlier, post))
+        self._is_updated = True
+
+    def _read_edit_time(self, posted: MessageLocation) -> None:
+        history = with_retries(
+            lambda: self._client.conversations_history(
+                channel=posted.channel, latest=posted.ts, inclusive=True, limit=1
+            )
+        )
+        if not any("ts" in each.get("edited", {}) for each in history["messages"]):
+            raise _StepFailedError(
+                "Slack doesn't say when. This only matters if you restore a backup: a "
+                "button that was added to an older message since then could act on the "
+                f"wrong record. {advice.REPORT}"
+            )
 
     def _find(self, posted: MessageLocation) -> None:
         try:

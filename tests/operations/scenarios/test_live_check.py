@@ -140,6 +140,25 @@ def test_call_without_an_answer_is_cleaned_up(slack, client, method):
     assert left_behind(slack) == []
 
 
+@pytest.mark.essential
+def test_edit_without_a_time_is_reported(slack, client):
+    def forget_edit(step):
+        if step == "Update the message":
+            (message,) = slack.person("UCHAIR").direct_messages()
+            slack.workspace.channels[message.channel].messages[message.ts].edited = None
+
+    found = failures(client, forget_edit)
+
+    assert list(found) == ["Read when the message was edited"]
+    assert "restore a backup" in str(found)
+
+
+def test_failed_update_is_not_reported_twice(slack, client):
+    slack.faults.refuse("edit_window_closed", method="chat.update")
+
+    assert list(failures(client)) == ["Update the message"]
+
+
 @pytest.mark.parametrize("step", ["Post a message", "Upload a file", "Delete the file"])
 def test_ctrl_c_cleans_up(slack, client, step):
     pending = {step}
