@@ -50,6 +50,8 @@ _COMMANDS = {
     "practice": ("forms:commands", "Collect practices from people outside Slack."),
 }
 _DISK_ERRORS = {errno.ENOSPC, errno.EDQUOT, errno.EROFS, errno.EIO}
+# Plain help, because Typer's Rich layout shows a switch as if it took a <bool>.
+_HELP_MARKUP = None
 
 
 class _CommandGroup(TyperGroup):
@@ -85,7 +87,7 @@ def _load_command(name: str) -> Any:
     if not gc.isenabled():
         gc.freeze()
         gc.enable()
-    holder = typer.Typer()
+    holder = typer.Typer(rich_markup_mode=_HELP_MARKUP)
     if isinstance(command, typer.Typer):
         holder.add_typer(command, name=name)
     else:
@@ -107,9 +109,10 @@ app = typer.Typer(
     no_args_is_help=True,
     add_completion=False,
     pretty_exceptions_enable=False,
+    rich_markup_mode=_HELP_MARKUP,
 )
 for _name, (_, _help) in _COMMANDS.items():
-    app.command(_name, help=_help)(lambda: None)
+    app.command(_name, short_help=_help)(lambda: None)
 
 
 def _show_version(requested: bool) -> None:  # noqa: FBT001 - typer's way

@@ -13,7 +13,7 @@ from bot.domain.common.clock import system_clock
 from bot.domain.common.errors import ConvenorError, NotFoundError
 from bot.sandbox import limited
 from bot.services.overview import backups
-from bot.settings import load_database_url, load_without_slack
+from bot.settings import load_database_url, load_templates_folder, load_without_slack
 from storage import migrate
 from storage.common import archives
 from storage.common.database import open_database
@@ -118,7 +118,22 @@ def _replace_database(url: str, file: Path, *, yes: bool, is_salvaged: bool) -> 
             "once you no longer need it."
         )
     job_restore.restore(url, system_clock, file, is_salvaged=is_salvaged)
-    typer.echo("Backup restored. You can start the bot again.")
+    typer.echo(f"Backup restored. {_next_step()}")
+
+
+def _next_step() -> str:
+    """Say whether the bot can start, as custom templates are not part of a backup."""
+    from templates.whitepaper.documents.customising import custom_templates  # noqa: PLC0415 - `backup` doesn't need it
+
+    try:
+        custom_templates.load(load_templates_folder())
+    except ConvenorError as error:
+        return (
+            f"The bot can't start yet.\n{error}\n"
+            "Put your white paper templates back, or remove CONVENOR_TEMPLATES from "
+            ".env to use the built-in ones."
+        )
+    return "You can start the bot again."
 
 
 def row_summary(rows: Mapping[str, int]) -> str:

@@ -67,7 +67,7 @@ def write_template(
     database_url: DatabaseUrl = None,
     sig: GroupOption = None,
 ) -> None:
-    """Write a meeting's minutes template, to be filled in and imported."""
+    """Write a meeting's minutes template, to fill in and import."""
     with open_group(database_url, sig) as (db, group):
         chair = operator_caller(db, group, None)
         template = get_template(db, system_clock, chair, text=meeting)
@@ -100,7 +100,7 @@ def import_notes(
     database_url: DatabaseUrl = None,
     sig: GroupOption = None,
 ) -> None:
-    """Save attendance, decisions and actions from notes, and post the minutes.
+    """Save the records in a file of notes, and post the minutes.
 
     Reads .docx, .pdf, .md, .txt, .eml, .vtt and .csv. Only the ticked items are saved,
     on behalf of the chair. Importing the same notes twice creates no duplicates.

@@ -65,7 +65,7 @@ def _describe(hit: Hit) -> dict[str, str]:
 
 @model_commands.command()
 def download() -> None:
-    """Download the model for search by meaning (470 MB) and verify its checksum."""
+    """Download and verify the model for search by meaning (470 MB)."""
     configured = load_without_slack().convenor_search_model
     model = configured or files.DEFAULT_MODEL
     if files.is_folder(model):

@@ -142,7 +142,7 @@ def build_draft(
 
 @commands.command()
 def check(*, database_url: DatabaseUrl = None, sig: GroupOption = None) -> None:
-    """List what to fix before publishing, with the Slack command that fixes it."""
+    """List what to fix before publishing, and how to fix it."""
     with open_group(database_url, sig) as (database, group):
         readiness = publishing.status_for_operator(database, system_clock, group)
     typer.echo(checks.plain_text(readiness))
@@ -180,12 +180,12 @@ def import_draft(
     database_url: DatabaseUrl = None,
     sig: GroupOption = None,
 ) -> None:
-    """Import an edited draft or your own paper (.docx, .md), after a preview.
+    """Import an edited draft or your own paper (.docx, .md).
 
-    Corrections to practices and recommendations are saved in those records. Chapters
-    become sections. If the same words have changed since the draft, both versions are
-    saved and you can choose between them in Slack. --yes also applies all tracked
-    changes.
+    You get a preview first. Corrections to practices and recommendations are saved in
+    those records. Chapters become sections. If the same words have changed since the
+    draft, both versions are saved and you can choose between them in Slack. --yes also
+    applies all tracked changes.
     """
     with open_group(database_url, sig) as (database, group):
         import_paper(database, group, file, yes=yes)

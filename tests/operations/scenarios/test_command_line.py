@@ -282,3 +282,35 @@ def test_old_sqlite_is_refused_with_advice(environment, command):
     assert "SQLite 3.34.1, but Convenor needs 3.35 or newer" in result.output
     assert "PostgreSQL" in result.output
     assert result.exit_code == 1
+
+
+@pytest.mark.essential
+@pytest.mark.parametrize(
+    ("command", "switch"),
+    [("", "--version"), ("restore", "--yes"), ("whitepaper import", "--help")],
+)
+def test_help_shows_switches_without_a_value(command, switch):
+    output = run(*command.split(), "--help").output
+
+    assert re.search(rf"{switch} +[A-Z][a-z]", output)
+
+
+@pytest.mark.parametrize("group", ["", "whitepaper", "meeting", "practice", "model"])
+def test_help_cuts_no_description_short(group):
+    _, commands = run(*group.split(), "--help").output.split("Commands:")
+
+    assert "..." not in commands
+
+
+@pytest.mark.essential
+@pytest.mark.parametrize("has_folder", [True, False])
+def test_restore_says_whether_the_bot_can_start(environment, has_folder):
+    environment.setenv("CONVENOR_TEMPLATES", "." if has_folder else "lost")
+    run("backup", "backup.zip")
+
+    result = run("restore", "backup.zip", "--yes")
+
+    assert result.exit_code == 0
+    assert "Backup restored" in result.output
+    assert ("You can start" in result.output) == has_folder
+    assert ("CONVENOR_TEMPLATES" in result.output) != has_folder

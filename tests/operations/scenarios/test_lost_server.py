@@ -87,11 +87,16 @@ def test_manual_brings_the_group_back(slack, start, database_url, tmp_path):
     nightly = f"backups/convenor-{system_clock().date()}.zip"
     tick(old)
     assert CliRunner().invoke(app, ["backup", nightly], env=environment).exit_code == 0
+    template = tmp_path / "paper-templates/thanks.md"
+    template.parent.mkdir()
+    template.write_text("With thanks to our hosts.")
+    environment["CONVENOR_TEMPLATES"] = str(template.parent)
     for line in commands(RECIPE) + re.findall(r"ExecStart=(.*)", RECIPE):
         shell(line)
     lost = propose(slack, "Raise the fee")
     stop(slack, old)
     shutil.rmtree("backups")
+    shutil.rmtree(template.parent)
     migrate.replace(database_url, migrate.head(), lambda _: None)
     tick(early := start())
     too_early = propose(slack, "Start afresh")
@@ -108,6 +113,7 @@ def test_manual_brings_the_group_back(slack, start, database_url, tmp_path):
     CliRunner().invoke(app, restore.split()[1:], env=environment, input="y\n")
     database = start().deps.db
 
+    assert template.read_text() == "With thanks to our hosts."
     post_with(slack, "restored from a backup")
     assert "D-2" in propose(slack, "Close the office").text
     for post in (lost, too_early, kept):
