@@ -8,6 +8,7 @@ import shutil
 import tempfile
 from pathlib import Path
 
+import time_machine
 from playwright.sync_api import Locator, Page, sync_playwright
 
 from bot.domain.common.clock import system_clock
@@ -18,6 +19,8 @@ from support.processes import run_process
 
 DOCS = ROOT / "docs"
 SIZE = {"width": 1100, "height": 1080}
+# A Monday, because the demo's reminder is due on the next working day.
+MOMENT = "2027-01-11T13:00+00:00"
 BROWSERS = ("chromium", "chromium-browser", "google-chrome")
 NOTES = """Meeting of {day:%d %B %Y}
 Present: Estonia, France
@@ -65,22 +68,35 @@ def show_practice_form(page: Page) -> Locator:
     form = page.get_by_role("dialog")
     for label, text in PRACTICE.items():
         form.get_by_role("textbox", name=label).fill(text)
+    form.get_by_role("radio").first.check()
     return form
+
+
+def show_reminder(page: Page, address: str) -> Locator:
+    """Skip to the next day as a member, and return the meeting's reminder."""
+    page.goto(address)
+    page.get_by_role("link", name="Start as member").click()
+    page.get_by_role("button", name="Skip to next day").click()
+    return messages(page).filter(has_text="Reminder:")
 
 
 def main() -> None:
     browser = next(filter(None, map(shutil.which, BROWSERS)))
     with (
+        time_machine.travel(MOMENT),
         tempfile.TemporaryDirectory() as folder,
         run_process(["-m", "bot", "demo", "--keep", folder], {}, Path(folder)) as demo,
         sync_playwright() as playwright,
     ):
         window = playwright.chromium.launch(executable_path=browser)
         page = window.new_page(viewport=SIZE)
-        show_home(page, read_url(demo))
+        address = read_url(demo)
+        show_home(page, address)
         page.screenshot(path=DOCS / "home.png")
         show_notes_preview(page).screenshot(path=DOCS / "notes-preview.png")
-        show_practice_form(page).screenshot(path=DOCS / "practice-form.png")
+        member = window.new_page(viewport=SIZE)
+        show_reminder(member, address).screenshot(path=DOCS / "reminder.png")
+        show_practice_form(member).screenshot(path=DOCS / "practice-form.png")
         window.close()
 
 
