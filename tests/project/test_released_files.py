@@ -4,6 +4,7 @@ import io
 import re
 
 import docx
+import pytest
 import sqlalchemy as sa
 
 from bot.documents import read_document
@@ -14,13 +15,15 @@ from support.meetings.monthly_minutes import after_first_minutes, table
 from support.paper.edited_group import next_draft, open_group, preview_file
 from support.paths import DATA
 
+pytestmark = pytest.mark.parametrize("release", ["0.5", "0.6"])
+
 FILES = DATA / "released_files"
 
 
-def test_minutes_template_is_read(sqlite_database):
+def test_minutes_template_is_read(sqlite_database, release):
     notes = table("1 | Book a room | Anna Tamm | 1 June 2027 | Open")
     group = after_first_minutes(sqlite_database, notes)
-    word = docx.Document(FILES / "0.5-minutes-template.docx")
+    word = docx.Document(FILES / f"{release}-minutes-template.docx")
     attendance, approvals, actions = word.tables
     attendance.cell(1, 2).text = "X"
     approvals.cell(1, 1).text = "Yes"
@@ -39,10 +42,10 @@ def test_minutes_template_is_read(sqlite_database):
     assert group.decisions() == [(2, "Buy a van")]
 
 
-def test_markdown_draft_changes_only_what_was_edited(sqlite_database):
+def test_markdown_draft_changes_only_what_was_edited(sqlite_database, release):
     paper = open_group(sqlite_database, recommendations=4)
     before, _ = next_draft(paper)
-    released = (FILES / "0.5-draft.md").read_text("utf-8")
+    released = (FILES / f"{release}-draft.md").read_text("utf-8")
     _store_as_edition(sqlite_database, released)
 
     preview = preview_file(paper, "draft.md", _edited(released).encode())
