@@ -191,10 +191,7 @@ class Convenor:
         """Whether the configured channel is usable; if not, log what to do."""
         channel = self._settings.convenor_channel
         if channel is None:
-            logger.info(
-                "CONVENOR_CHANNEL is not set. Type /sig setup in Slack to set up a "
-                "group."
-            )
+            logger.info("To add a new group, type /sig setup in its Slack channel.")
             return True
         try:
             response = slack.conversations_info(channel=channel)

@@ -64,19 +64,27 @@ def draft(
     *,
     as_of: Annotated[
         datetime | None,
-        typer.Option(formats=["%Y-%m-%d"], help="The paper's date. Default: today."),
+        typer.Option(
+            formats=["%Y-%m-%d"],
+            metavar="<YYYY-MM-DD>",
+            help="The paper's date. Default: today.",
+        ),
     ] = None,
     output: Annotated[Path, typer.Option(help="The output folder.")] = Path(),
     formats: Annotated[
         list[FileFormat] | None,
-        typer.Option("--format", help="Repeat for several. gfm is GitHub's Markdown."),
+        typer.Option(
+            "--format",
+            metavar=f"<{'|'.join(FileFormat)}>",
+            help="Repeat for several. gfm is GitHub's Markdown.",
+        ),
     ] = None,
     publication: Annotated[
         PublicationKind, typer.Option(help="The type of publication.")
     ] = PublicationKind.REPORT,
     practice: Annotated[
         list[str] | None,
-        typer.Option(help="For slides: the practice, such as P-7."),
+        typer.Option(metavar="<number>", help="For slides: the practice, such as P-7."),
     ] = None,
     database_url: DatabaseUrl = None,
     sig: GroupOption = None,
