@@ -13,6 +13,7 @@ from bot.domain.whitepaper.editions import ExportFormat
 from bot.memory import MemoryBudget, budget, when_queued
 from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents.export import pdf_and_word
+from templates.whitepaper.documents.pdf import render_pdf
 
 from support.paper.factories_paper import AS_OF
 from support.paper.young_group import young_group
@@ -76,3 +77,14 @@ class TestLimit:
 
         assert [name.rpartition(".")[2] for name in files] == [ExportFormat.DOCX]
         assert "too long for the memory" in error
+
+
+@pytest.mark.parametrize("is_large", [False, True])
+def test_only_a_large_pdf_ends_the_idle_parser(is_large):
+    paper = documents.build_draft(young_group(), as_of=AS_OF).markdown
+    parser = sandbox.run(os.getpid)
+    paragraph = "The clusters compared their pilots. " * 20 + "\n\n"
+
+    render_pdf(paper + paragraph * (160 if is_large else 1))
+
+    assert (sandbox.run(os.getpid) != parser) == is_large

@@ -40,6 +40,9 @@ _FORMER_PROGRAM = Path(__file__).with_name("former_paper.typ")
 _NOT_PRINTABLE = re.compile(r'the text `"(?P<text>.+?)"` could not be displayed')
 _ESCAPED = re.compile(r"\\u\{(?P<code>[0-9a-f]+)\}|\\(?P<sign>.)")
 _MAX_ATTEMPTS = 8
+# A small document fits beside an idle parser, which takes a second or two to restart.
+_SMALL_CHARACTERS = 100_000
+_SMALL_PHOTOS = 5
 _SHORT_TITLE = 64
 _NO_DATE = date(1970, 1, 1)
 _TOO_LONG = (
@@ -77,13 +80,14 @@ def render_pdf(
     program = path.read_text(encoding="utf-8")
     photos = {pasted_name(p.content): p.content for p in pictures if p.is_uploaded}
     maps = {p.name: p.content for p in pictures if p.name.startswith(MAP_PREFIX)}
+    is_small = len(markdown) < _SMALL_CHARACTERS and len(photos) <= _SMALL_PHOTOS
     unprintable = set[str]()
     for _ in range(_MAX_ATTEMPTS):
         replacer = GlyphReplacer(without=unprintable)
         paper = _typst_data(content, replacer, pictures) | {"is_flowing": is_flowing}
         data = json.dumps(paper, ensure_ascii=False)
         files = {"main.typ": program, "paper.json": data}
-        with sandbox.exclusive():
+        with budget.heavy_job() if is_small else sandbox.exclusive():
             result = typeset(
                 files,
                 timestamp=int(timestamp.timestamp()),
