@@ -17,8 +17,8 @@ _ALL_EXAMPLES = 100
 _CI_SEEDS = 2
 _EXAMPLES_DIVISOR = 4
 _MIN_EXAMPLES = 6
-# A use case takes much longer on PostgreSQL, so one in four runs there.
-_ROTATION = ("sqlite", "postgresql", "sqlite", "sqlite")
+# A use case takes much longer on PostgreSQL, so one in eight runs there.
+_ROTATION = ("postgresql", *7 * ["sqlite"])
 _USE_CASE_FOLDERS = {"services", "waiting"}
 # These are searched for in the names of a test and of its file.
 _GUARD = re.compile(

@@ -26,14 +26,14 @@ _VARIADIC = (inspect.Parameter.VAR_POSITIONAL, inspect.Parameter.VAR_KEYWORD)
 
 def released():
     """Yield each released path with its parameters, or None if it takes none."""
-    for file in sorted(SIGNATURES.glob("*.txt")):
-        for line in file.read_text().splitlines():
-            path, _, parameters = line.removesuffix(")").partition("(")
-            if line.endswith(")"):
-                function = eval(f"lambda {parameters}: None")  # noqa: S307 - our own file
-                yield path, list(inspect.signature(function).parameters.values())
-            else:
-                yield path, None
+    text = "".join(file.read_text() for file in sorted(SIGNATURES.glob("*.txt")))
+    for line in dict.fromkeys(text.splitlines()):  # most are in several releases
+        path, _, parameters = line.removesuffix(")").partition("(")
+        if line.endswith(")"):
+            function = eval(f"lambda {parameters}: None")  # noqa: S307 - our own file
+            yield path, list(inspect.signature(function).parameters.values())
+        else:
+            yield path, None
 
 
 def old_keywords(target):
