@@ -152,7 +152,10 @@ class RoundTrip:
     def _read_edit_time(self, posted: MessageLocation) -> None:
         history = with_retries(
             lambda: self._client.conversations_history(
-                channel=posted.channel, latest=posted.ts, inclusive=True, limit=1
+                channel=posted.channel,
+                oldest=posted.ts,
+                latest=posted.ts,
+                inclusive=True,
             )
         )
         if not any("ts" in each.get("edited", {}) for each in history["messages"]):
