@@ -23,8 +23,7 @@ from bot.playground.server import Playground
 from browser import sample_app
 from playground.helpers import client_of, connected
 
-# The headless shell has the same engine, without the cost of the browser's own UI.
-_NAMES = ("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome")
+_NAMES = ("chromium", "chromium-browser", "google-chrome")
 _ARGUMENTS = [
     # Share one renderer process: starting another takes longer than most tests.
     "--renderer-process-limit=1",
