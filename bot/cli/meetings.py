@@ -100,7 +100,7 @@ def import_notes(
     database_url: DatabaseUrl = None,
     sig: GroupOption = None,
 ) -> None:
-    """Save the records in a file of notes, and post the minutes.
+    """Import a file of meeting notes, and post the minutes.
 
     Reads .docx, .pdf, .md, .txt, .eml, .vtt and .csv. Only the ticked items are saved,
     on behalf of the chair. Importing the same notes twice creates no duplicates.
