@@ -15,12 +15,16 @@ from storage import migrate
 from storage.common import epochs, integrity
 from storage.common.database import open_database
 from storage.common.heartbeat import BackupStatus
+from storage.group import sigs
 
 _DAMAGED = (
     "It's damaged: {}. Run `convenor backup FILE` to save what can still be read. Then "
     "stop the bot, move the SQLite file aside with its -wal and -shm files or create "
     "an empty PostgreSQL database, and restore that backup with --salvage, or an "
     "earlier one (docs/backups.md)."
+)
+_NO_GROUP = (
+    "No group yet (if you had one, run convenor restore FILE before you start the bot)"
 )
 
 
@@ -86,7 +90,17 @@ def check_all_backups(
         )
     if not any(each.advice for each in others):
         yield check_backups(settings, has_database=has_database)
+        # Backups that were made by hand can be anywhere, so they are not found above.
+        if has_database and _has_no_group(settings.database_url):
+            yield CheckResult(_NO_GROUP)
     yield from others
+
+
+def _has_no_group(url: str) -> bool:
+    if not migrate.is_current(url):
+        return not migrate.present(url)
+    with closing(open_database(url)) as database, database.read() as session:
+        return not sigs.ids(session)
 
 
 def check_other_backups(url: str, folder: Path | None) -> Iterator[CheckResult]:

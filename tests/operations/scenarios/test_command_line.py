@@ -10,6 +10,7 @@ import pytest
 from typer.testing import CliRunner
 
 from bot.cli.application import app, main
+from bot.cli.demo_group import SAMPLE
 from storage.common import engines
 
 from support.exchange.exchange_files import CORPUS
@@ -52,7 +53,16 @@ def test_doctor_accepts_new_database(environment):
     result = run("doctor")
 
     assert "✓ Database (convenor run will upgrade it)" in result.output
+    assert "No group yet" in result.output
     assert result.exit_code == 0
+
+
+def test_doctor_mentions_restoring_until_there_is_a_group(environment):
+    assert "convenor restore FILE" in run("doctor").output
+
+    run("import", str(SAMPLE), "--yes")
+
+    assert "convenor restore" not in run("doctor").output
 
 
 def test_doctor_reports_bot_not_in_channel(environment, slack):
