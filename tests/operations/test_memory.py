@@ -16,6 +16,7 @@ from templates.whitepaper.documents.export import pdf_and_word
 from templates.whitepaper.documents.pdf import render_pdf
 
 from support.paper.factories_paper import AS_OF
+from support.paper.photos import practice_photos
 from support.paper.young_group import young_group
 
 
@@ -79,12 +80,15 @@ class TestLimit:
         assert "too long for the memory" in error
 
 
-@pytest.mark.parametrize("is_large", [False, True])
-def test_only_a_large_pdf_ends_the_idle_parser(is_large):
+@pytest.mark.parametrize(
+    ("paragraphs", "photos", "is_large"), [(1, 5, False), (160, 0, True), (1, 6, True)]
+)
+def test_only_a_large_pdf_ends_the_idle_parser(paragraphs, photos, is_large):
     paper = documents.build_draft(young_group(), as_of=AS_OF).markdown
     parser = sandbox.run(os.getpid)
     paragraph = "The clusters compared their pilots. " * 20 + "\n\n"
+    pictures = practice_photos(range(1, photos + 1), size=(120, 90))
 
-    render_pdf(paper + paragraph * (160 if is_large else 1))
+    render_pdf(paper + paragraph * paragraphs, pictures=pictures)
 
     assert (sandbox.run(os.getpid) != parser) == is_large
