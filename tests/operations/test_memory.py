@@ -80,6 +80,7 @@ class TestLimit:
         assert "too long for the memory" in error
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(
     ("paragraphs", "photos", "is_large"), [(1, 5, False), (160, 0, True), (1, 6, True)]
 )

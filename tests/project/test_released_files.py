@@ -15,7 +15,7 @@ from support.meetings.monthly_minutes import after_first_minutes, table
 from support.paper.edited_group import next_draft, open_group, preview_file
 from support.paths import DATA
 
-pytestmark = pytest.mark.parametrize("release", ["0.5", "0.6"])
+pytestmark = [pytest.mark.extended, pytest.mark.parametrize("release", ["0.5", "0.6"])]
 
 FILES = DATA / "released_files"
 

@@ -312,7 +312,6 @@ def test_help_cuts_no_description_short(group):
     assert "..." not in commands
 
 
-@pytest.mark.essential
 @pytest.mark.parametrize("has_folder", [True, False])
 def test_restore_says_whether_the_bot_can_start(environment, has_folder):
     environment.setenv("CONVENOR_TEMPLATES", "." if has_folder else "lost")
