@@ -15,7 +15,7 @@ from storage import migrate
 from storage.common import epochs, integrity
 from storage.common.database import open_database
 from storage.common.heartbeat import BackupStatus
-from storage.group import sigs
+from storage.group import sigs as sig_rows
 
 _DAMAGED = (
     "It's damaged: {}. Run `convenor backup FILE` to save what can still be read. Then "
@@ -100,7 +100,7 @@ def _has_no_group(url: str) -> bool:
     if not migrate.is_current(url):
         return not migrate.present(url)
     with closing(open_database(url)) as database, database.read() as session:
-        return not sigs.ids(session)
+        return not sig_rows.ids(session)
 
 
 def check_other_backups(url: str, folder: Path | None) -> Iterator[CheckResult]:
