@@ -60,8 +60,10 @@ _SUBJECT = re.compile(
 )
 # "Send it for the 15/01" has a deadline, unlike "book a room for the 15/01".
 _DELIVERED_FOR = re.compile(
-    r"(?i)(\b(?:send|submit|deliver|prepare|finish) (?:(?!by |due )\D){1,200}) for "
-    r"(?=(?:the|\w+day) \d\d?[./]\d\d?\.?$)"
+    r"(?i)(\b(?:send|submit|deliver|prepare|finish|make|write|draft)(?:e?s)? "
+    r"(?:(?!by |due )\D){1,200}|^\w+) for "
+    r"(?=(?:the |\w+day )?\d\d?"
+    r"(?:[./](?:0?[1-9]|1[0-2])|\w{,2} (?:of )?(?-i:[A-Z])\w+)\.?$)"
 )
 _MYSELF = re.compile(
     r"(?:for )?(?:me(?::| to)|I(?:['\u2019]ll| will| must| should| (?:have|need) to"
@@ -197,6 +199,16 @@ def with_owner_first(line: str) -> str:
     return f"{late['owner']} {late['task']}{late['due'] or ''}"
 
 
+def with_marked_deadline(task: str) -> str:
+    """Replace "for" with "by" before the day on which something is delivered."""
+    marked = _DELIVERED_FOR.sub(r"\1 by ", task)
+    if marked == task:
+        return task
+    # Any day will do to tell "for 3 May" from "for 3 SMEs".
+    match = dates.find(marked, DateContext(day=date(2000, 1, 1)))
+    return task if isinstance(match.reading, InvalidDate | None) else marked
+
+
 def mentioned_user_ids(line: str) -> tuple[str, ...]:
     """Return the distinct Slack user ids mentioned in a line."""
     return tuple(dict.fromkeys(match[1] for match in MENTION.finditer(line)))
@@ -217,7 +229,7 @@ def parse_line(
     """
     line = normalise(line)
     if author:
-        line = _DELIVERED_FOR.sub(r"\1 by ", line)
+        line = with_marked_deadline(line)
     if author and (myself := _MYSELF.match(line)):
         line = f"<@{author}> {line[myself.end() :]}"
     user_ids, rest = _split_mentions(line)

@@ -18,10 +18,8 @@ from bot.domain.minutes.notes.vocabulary import mentions
 _SOME = (
     r"others?|rest|missing|some|most|half|not|waiting|\d+ ?(?:of|out of|/) ?\d(?![\d/])"
 )
-_PENDING = (
-    r"^(?:is |still )?(?:running|ongoing|in progress|working on)|"
-    rf"^(?:no|not)\b.* yet|^(?:still )?waiting|{CHANGE}"
-)
+_PENDING = rf"ongoing|in progress|yet|still|waiting|follows|to follow|{CHANGE}"
+_RESULT = r"\w\w+ed|sent|made|held|met|got|paid|found|written|ready|online|ok|yes"
 _NAMES_AFTER_STATUS = re.compile(r"\w+(?: by| for)?\W+(?!All\b)[A-ZÀ-Þ]")
 _DONE_EXCEPT = re.compile(r"(?i)done,? (?:(?:by |for )?all )?except (?:for )?([^?]+)")
 _NAME = re.compile(r"[^\W\d][\w-]+")
@@ -105,10 +103,9 @@ def with_status_question(
 def _is_clear(item: NotesItem, action: ProposedAction) -> bool:
     """Whether the cell starts with a status, and nothing contradicts that."""
     if not action.remark:  # a comment on a known action may be its status
-        is_pending = mentions(_PENDING, action.comment)
-        if is_pending and not statuses.may_close(action.comment):
-            return True
-        return not (action.comment and listed_numbers(item.row or "")[0])
+        return not (
+            _may_be_finished(action.comment) and listed_numbers(item.row or "")[0]
+        )
     if "?" in action.remark:
         return False
     if item.is_cancelled:
@@ -118,6 +115,12 @@ def _is_clear(item: NotesItem, action: ProposedAction) -> bool:
         return not mentions(doubt, action.remark) and not _runs_on(action.remark)
     is_open = item.is_open or item.is_carried_forward
     return is_open and not statuses.may_close(f"{action.remark}. {action.comment}")
+
+
+def _may_be_finished(comment: str) -> bool:
+    """Whether a comment reports a result, and nothing that is still to come."""
+    is_result = mentions(_RESULT, comment) and not mentions(_PENDING, comment)
+    return is_result or statuses.may_close(comment)
 
 
 def _runs_on(status: str) -> bool:

@@ -136,7 +136,7 @@ def test_empty_checkbox_is_no_mark():
     [
         ("Anna and Piet will shorten the form until 29.3.", "Shorten the form"),
         ("Anna to fill it in by 3 May", "Fill it in (Licence)"),
-        ("Anna makes the post next week", "Anna makes the post"),
+        ("Anna makes the post next week", "Make the post"),
         (
             "Anna to call the lab before next meeting",
             "Call the lab",
@@ -185,7 +185,7 @@ def test_own_notes_may_use_the_words_of_printed_minutes():
         ("Anna adds it by 24.2. Piet sets it up.", ["Anna 2027-02-24", "Piet"]),
         (
             "Anna will write it for 5 May and Piet will post it",
-            ["Anna for 5 May", "Piet"],
+            ["Anna 2027-05-05", "Piet"],
         ),
     ],
 )
@@ -198,6 +198,4 @@ def test_line_with_an_owner_is_an_action(words, expected):
 
 
 def test_words_inside_a_task_stay():
-    assert ticked("Action", "Anna checks who has to pay") == [
-        "Anna checks who has to pay"
-    ]
+    assert ticked("Action", "Anna checks who has to pay") == ["Check who has to pay"]

@@ -53,6 +53,12 @@ def test_members_tasks_and_agreements_are_ticked(group):
         "Piet wird vom Vorstand informiert.": [],
         "Piet will das nicht, und Anna ist dagegen.": [],
         "I will call the printer.": ["Call the printer"],
+        "I send budget by Friday": ["Send budget"],
+        "I look forward to it.": [],
+        "Action: Piet books the hotel": ["Book the hotel"],
+        "Action: Piet makes a model NDA for 22/03": ["Make a model NDA"],
+        "Action: Flyer: Prepare a flyer. (Piet)": ["Prepare a flyer"],
+        "Action: Flyer: Prepare it. (Piet)": ["Flyer: Prepare it"],
         "The group will meet again on 8 March.": [],
         "Piet will write the note until 22.03.": ["Write the note"],
         "- I will write the note till 22.03.": ["Write the note"],
@@ -156,6 +162,8 @@ def test_date_or_member_in_a_comment_is_a_question(
     [
         ("", "No answer yet"),
         ("", "is running"),
+        ("", "Anna says she is at a good point"),
+        ("", "One price received, second follows"),
         ("Open", "Anna asked on 3 February, and 2 hotels may be free"),
         ("Done", "Piet helped; it is booked for 3 May"),
     ],
@@ -230,7 +238,9 @@ def test_routine_lines_make_no_new_records(group):
 
 
 def test_rough_apologies_and_deadlines_are_read(group):
-    text = "Present: Anna Tamm. Apols Piet\n\nAction: Piet: flyer for the 22 of March"
+    text = (
+        "Assistants: Anna Tamm. Apols Piet\n\nAction: Piet: flyer for the 22 of March"
+    )
 
     draft = group.preview(2, text).draft
 
@@ -270,3 +280,8 @@ def test_notes_without_an_agenda_are_not_other_business(group):
     group.save(2, after(filled_in(group), "Notes", "We compared the halls."))
 
     assert "## Discussion" in group.printed(2)
+
+
+@pytest.mark.parametrize("comment", ["Booked on Monday", "sent", "OK", "It is ready"])
+def test_comment_that_may_report_completion_is_a_question(group, comment):
+    assert ":grey_question:" in shown(group.preview(2, filled_in(group, "", comment)))

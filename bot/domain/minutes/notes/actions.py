@@ -6,10 +6,11 @@ from dataclasses import dataclass, replace
 from datetime import date
 from itertools import islice
 
+from bot.domain.actions.drafts import with_marked_deadline
 from bot.domain.actions.numbers import format_numbers, listed_numbers
 from bot.domain.common import dates
 from bot.domain.common.folding import fold_aligned
-from bot.domain.common.personal_data.person_names import MAX_NAME
+from bot.domain.common.personal_data.person_names import MAX_NAME, name_words
 from bot.domain.minutes.notes import statuses, vocabulary
 from bot.domain.minutes.notes.models import MAX_ITEM_LENGTH, MAX_ITEMS, ProposedAction
 from bot.domain.minutes.notes.people import (
@@ -36,7 +37,6 @@ _TAKES_PEOPLE = re.compile(
     r"\b(?:ask|remind|invite|tell|get|help|contact|with|for|allow|encourage|urge)\b"
 )
 _RAISED = rf"\b{vocabulary.RAISED}(?: on| am)?:? $"
-_FOR_THE_DAY = re.compile(r" for the (\d\d?(?:/\d\d|\w{,2} (?:of )?[A-Z]\w+))\.?$")
 _MAX_CLAUSES = 12
 _NUMERIC_DAY = re.compile(
     r"(?<![\d./-])(\d\d?)[./-](0?[1-9]|1[0-2])\b(?:[./-](?:20)?(\d\d)\b|\.)?"
@@ -119,7 +119,9 @@ class ActionReader:
         if action.number and pattern(vocabulary.CARRIED_FORWARD).fullmatch(rest):
             action = replace(action, text="", is_carried_forward=True)
         owners = action.owners or self.people.within(action.text)
-        return replace(action, text=as_sentence(action.text), owners=owners)
+        return replace(
+            action, text=as_sentence(_without_label(action.text)), owners=owners
+        )
 
     def read_all(self, text: str, owners: tuple[str, ...] = ()) -> list[ProposedAction]:
         """Read an item that may hold several actions: "Anna to ask; Piet to answer"."""
@@ -233,7 +235,9 @@ class ActionReader:
         return replace(action, owners=owners, due=due or action.due) if owners else None
 
     def _with_due(self, action: ProposedAction) -> ProposedAction:
-        extracted = dates.find(action.text, dates.DateContext(day=self.held_on))
+        extracted = dates.find(
+            with_marked_deadline(action.text), dates.DateContext(day=self.held_on)
+        )
         is_separated = action.text[len(extracted.title) :].startswith(
             (",", " (", " -", ";")
         )
@@ -248,8 +252,6 @@ class ActionReader:
         due = _day(reading, self.held_on) if is_due and not is_raised else None
         if reading and due:
             action = replace(action, due_text=reading.words)
-        elif day := _FOR_THE_DAY.search(action.text):
-            return replace(action, due=self.due(day[1]))
         # "Book the room for the workshop on 3 March" needs its date to make sense.
         is_cut = due and extracted.title and (extracted.is_sure or is_separated)
         return replace(action, text=extracted.title if is_cut else action.text, due=due)
@@ -319,6 +321,15 @@ def as_sentence(text: str) -> str:
     text = strip_edges(text[:MAX_ITEM_LENGTH]).removesuffix(".")
     first = text.partition(" ")[0]
     return text[0].upper() + text[1:] if first.isalpha() and first.islower() else text
+
+
+def _without_label(text: str) -> str:
+    """Drop a label that the task repeats, as in "Flyer: Prepare a flyer"."""
+    label, _, task = text.partition(": ")
+    is_repeated = starts_with_verb(task) and set(name_words(label)) <= set(
+        name_words(task)
+    )
+    return task if is_repeated else text
 
 
 def _without_status(text: str) -> tuple[str, str]:

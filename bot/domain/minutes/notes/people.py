@@ -28,7 +28,9 @@ _WITHIN = re.compile(
     r"\(([^()]{1,60})\) ?:|(?:\(|[,.;:>-] )([^(),.;:-]{1,40}?)"
     r" (?:will|to|va|vont|wird|werden|zal|zullen|gaat|gaan) "
 )
-_FIRST_PERSON = re.compile(r"I(?: will| shall|['\u2019]ll) ")
+_FIRST_PERSON = re.compile(
+    r"I(?: will| shall|['\u2019]ll|(?= (?P<present>\w+) .*\b(?:by|before|until) )) "
+)
 _MAX_NAME_WORDS = 5
 
 
@@ -71,9 +73,11 @@ class NameRecogniser:
     def with_author(self, text: str) -> str:
         """Replace the "I" of "I will ..." by the author's name, if that is known."""
         first_person = _FIRST_PERSON.match(text)
-        if first_person and self._author:
-            return f"{self._author} will {text[first_person.end() :]}"
-        return text
+        if not (first_person and self._author):
+            return text
+        task = text[first_person.end() :]
+        is_task = not first_person["present"] or starts_with_verb(task)
+        return f"{self._author} will {task}" if is_task else text
 
     def is_known(self, name: str) -> bool:
         """Whether a name matches an attendee or someone in the group."""
@@ -221,9 +225,9 @@ class NameRecogniser:
             owners = self.names(head)
             rest = text[len(head) :]
             if owners and all(o[0] == "@" or self.is_known(o) for o in owners):
-                return owners, strip_modal_verb(rest) if is_mention or starts_with_verb(
-                    verb
-                ) else text
+                task = _as_instruction(rest)
+                is_task = is_mention or starts_with_verb(task)
+                return owners, strip_modal_verb(task) if is_task else text
             is_team = re.split("[ -]", head)[-1] in vocabulary.TEAMS
             is_likely = is_team or (
                 head.istitle() and not self._names and not head.endswith("ing")
@@ -231,6 +235,14 @@ class NameRecogniser:
             if owners and verb in vocabulary.VERBS and is_likely:
                 return owners, strip_modal_verb(rest)
         return (), text
+
+
+def _as_instruction(task: str) -> str:
+    """Turn "books the hotel" into "book the hotel", unless another verb may follow."""
+    verb, _, rest = task.strip().partition(" ")
+    stem = verb.removesuffix("s")
+    is_simple = not re.search(r"^that |^\w+ to |(?:,| and| then) \w+s\b", rest)
+    return f"{stem} {rest}" if is_simple and stem in vocabulary.VERBS else task
 
 
 def _is_name_part(part: str, *, last: str) -> bool:

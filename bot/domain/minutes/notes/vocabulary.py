@@ -86,7 +86,7 @@ PRESENT = _any("""attendees?, attendance, attending, attended, in attendance, ro
     anwesend(?:e|en)?, teilnehmer(?:innen|liste)?, teilnehmende, aanwezig(?:en)?,
     deelnemers, asistentes, asisten, asistencia, participantes, guests?, observers,
     invitee?s?, gaste?, gasten, invitados, visitors, presentie(?:lijst)?, sederunt,
-    anwesenheitsliste, assistai?ent, assistent""")
+    anwesenheitsliste, assistai?ent, assistent, assistants""")
 ABSENT = _any("""absentees, app?ologies, regrets, excused, not present, not attending,
     not in attendance, (?:could not|did not|cannot|unable to) attend, absente?s?,
     excusee?s?, abwesende?, nicht anwesend, entschuldigt, afwezig(?:en)?, afgemeld,
