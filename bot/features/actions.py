@@ -55,7 +55,6 @@ _COMMANDS = (
             Wording("assign", r"to \D+$", is_free_text=True),
             Wording("remind, ask, tell", r"(?:me|<@[^>]*>) to "),
         ],
-        fallback=actions_handlers.new_command,
         use_case=creation.record,
         help=(
             "add an action item with a form, or in one line, such as `/action Anna "
@@ -106,14 +105,17 @@ _COMMANDS = (
             IntentSpec(
                 Effect.READS,
                 "Show [{overdue} ]action items",
-                arguments="[{overdue}][ {M}][ cluster {cluster}]",
+                arguments="[{overdue}][ {M}][ {person}][ cluster {cluster}]",
             ),
         ),
     ),
     Command(
         "/action remind",
         handler=actions_handlers.remind_command,
-        wordings=[Wording(f"{say.REMIND}, send reminder", r"(?!(?:me|<@[^>]*>) to )")],
+        wordings=[
+            Wording(f"{say.REMIND}, send reminder", r"(?!me |<@[^>]*> to )"),
+            Wording("remind", "me (?!to )", is_free_text=True),
+        ],
         use_case=nudges.preview,
         help="remind the owners of overdue actions; or add `A-13` or an @name",
     ),
@@ -154,10 +156,6 @@ _COMMANDS = (
                 name="/action done …",
             ),
         ),
-    ),
-    Command(
-        "/action done",
-        wordings=[Wording("done", r"\D+ \D+$", request="done {}")],
     ),
     _operation(
         "/action start",
@@ -214,7 +212,7 @@ _COMMANDS = (
             Wording(
                 "due, due date, date, deadline", after=f"{say.CHANGE}, {say.POSTPONE}"
             ),
-            Wording("new deadline, new due date"),
+            Wording("new deadline, new due date, new date"),
             Wording(say.POSTPONE),
         ],
         use_case=action_commands.set_due_date,

@@ -34,7 +34,7 @@ _COMMANDS = (
         "/decision list",
         handler=decisions_handlers.list_command,
         takes=Takes.NOTHING,
-        wordings=[Wording(say.LIST, say.END)],
+        wordings=[Wording(f"{say.LIST}, latest, last, recent", say.END)],
         use_case=decisions.list_decisions,
         help="list all decisions, including pending ones",
         button="List decisions",

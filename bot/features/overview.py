@@ -65,6 +65,9 @@ def _conversational(name: str) -> Command:
 
 _COMMANDS = (
     Command(
+        "/action", fallback=partial(conversation_handlers.answer_sentence, "/action")
+    ),
+    Command(
         "/practice",
         fallback=partial(conversation_handlers.answer_sentence, "/practice"),
         anybody=True,

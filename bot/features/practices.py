@@ -145,10 +145,6 @@ _COMMANDS = (
         check=practice_checks.check_practice,
     ),
     Command(
-        "/practice edit",
-        wordings=[Wording("edit", r"(?:my|our|the) \D+ \D+$", request="edit {}")],
-    ),
-    Command(
         "/practice compare",
         "P-7",
         handler=query_handlers.compare_command,
@@ -283,8 +279,8 @@ _COMMANDS = (
             ),
             Wording(
                 "ask, request, remind",
-                rf"(?P<skip>{_MEMBERS}.*? )(?:by|until) ",
-                request=f"{buttons.COMMANDS[buttons.ASK_FOR_PRACTICES]} {{}}",
+                rf"(?P<skip>{_MEMBERS}.*? (?:by|until|till|before|deadline) )",
+                request=f"{buttons.COMMANDS[buttons.ASK_FOR_PRACTICES]} by {{}}",
             ),
         ],
     ),

@@ -152,7 +152,7 @@ _COMMANDS = (
             Wording("list", r"\S+ \S", is_free_text=True),
             Wording(
                 "list",
-                f"(?P<skip>{'|'.join(month_name[1:])})$",
+                rf"(?P<skip>{'|'.join(month_name[1:])}|20\d\d)$",
                 note="These are all upcoming meetings.",
             ),
         ],

@@ -64,7 +64,8 @@ _REPLIES = {
 # If the request names a cluster, these become its contacts or its profile.
 _DIRECTORIES = ("/sig members", "/sig clusters", "/sig clusters show")
 _CALL_FOR_PRACTICES = re.compile(
-    r"^(?:(?:their|some|good|best) )*(?:practices|examples|cases) (?:about|on|of) "
+    r"^(?:(?:send|share|submit|their|some|good|best) )*"
+    r"(?:practices|examples|cases) (?:about|on|of) "
 )
 _VOTE_COUNT = re.compile(
     r"\b\d\d? (?:to \d|(?:votes? )?(?:for|in favour|yes|no|against|abstentions?)\b)"
@@ -91,6 +92,10 @@ _NEXT_ACTION = re.compile(
     r"| ?[-\u2010-\u2015] ?A-|[-\u2010-\u2015])"
     r"|,? ?(?:(?:and|und|et|en|[yei&+]) )?A-)(?P<number>\d+)\b",
     re.IGNORECASE,
+)
+_LENGTH = re.compile(
+    r"^(?!.*\b(?:by|later|earlier|longer|shorter|more)\b)"
+    r".*\b(?:make|only|lasts?|long|length|duration|shorten|extend)\b"
 )
 _MID_MONTH = re.compile(rf"\bmid(?:dle)?[ -](?={'|'.join(slots.MONTHS)})")
 _KIND_OF_MEETING = re.compile(
@@ -121,7 +126,8 @@ class Context:
     open actions and of all others that they may mark as done. ``other_actions`` are
     those that they can only see or take on. ``similar_titles`` looks up the practices,
     recommendations and decisions that have words of a text. ``current_polls`` are the
-    numbers of the polls that have not been decided or cancelled.
+    numbers of the polls that have not been decided or cancelled. ``names`` looks up
+    the members' names, by Slack user id.
     """
 
     today: date
@@ -136,6 +142,7 @@ class Context:
     managed_actions: Mapping[str, str] = field(default_factory=dict)
     other_actions: Mapping[str, str] = field(default_factory=dict)
     similar_titles: Callable[[str], Mapping[str, str]] | None = None
+    names: Callable[[], Mapping[str, str]] = dict
 
 
 def read_slots(intent: Intent, line: str, context: Context | None) -> tuple[str, Slots]:
@@ -200,13 +207,33 @@ def _read_slots(
         values[old[0]] = old
     values["other"] = next((ref for ref in references if ref[0] != "A"), "")
     values |= _typed_details(intent, line, values, context)
+    values |= _person_slots(intent, line, values, context)
     return _narrow_intent(intent, values), values
+
+
+def _person_slots(
+    intent: Intent, line: str, values: Slots, context: Context | None
+) -> Slots:
+    """Filter a list by the member who is named; never reply on someone's behalf."""
+    if intent.name not in {"/action list", "/meeting rsvp"} or context is None:
+        return {}
+    words = re.findall(r"\w+", folding.fold(line))
+    named = [
+        f"<@{user_id}>"
+        for user_id, name in context.names().items()
+        if folding.fold(name).partition(" ")[0] in words
+    ]
+    person = values["person"] or ("" if named[1:] else "".join(named))
+    if intent.name == "/action list":
+        return {"person": person, "cluster": ""} if person else {}
+    is_own = not person or {"i", "me", "my"}.intersection(words)
+    return {} if is_own or values["reply"] == "substitute" else {"reply": ""}
 
 
 def _typed_details(
     intent: Intent, line: str, values: Slots, context: Context | None
 ) -> Slots:
-    """Add a new meeting's title, place and time zone, as its command reads them."""
+    """Add the details of a new meeting that only its command's reader finds."""
     if intent.name != "/meeting schedule" or not context or not values["when"]:
         return {}
     rest = line.replace(values["text"] or "\0", "|")
@@ -217,6 +244,11 @@ def _typed_details(
     names = (rest[zone.start : zone.end] for zone in timezones.mentions(rest))
     if "time" in details and not timezones.mentions(when):
         when += next((f" {name}" for name in names if name.endswith(" time")), "")
+    has_start = re.search(r"\b(?:from|starting)\b", rest) and "day" in details
+    if has_start and "every" in details:
+        when += f" from {_format_day(date.fromisoformat(details['day']))}"
+    if "ends_on" in details:
+        when += f" until {_format_day(date.fromisoformat(details['ends_on']))}"
     place = details.get("place", "")
     return {
         "text": values["text"] or title,
@@ -242,7 +274,7 @@ def _free_text(intent: Intent, line: str) -> str:
     if intent.name in _STATEMENTS and text and statement and ":" not in text:
         # What follows a label such as "new task:" is the text, from its first word.
         end = statement.find(text) + len(text) if text in statement else None
-        is_owner = label.endswith(text) or _content_words(label) == [label.lower()]
+        is_owner = label.endswith(text) or content_words(label) == [label.lower()]
         owner = text if label.endswith(text) else label
         prefix = f"{owner}: " if is_owner and intent.name == "/action …" else ""
         text = prefix + statement[:end]
@@ -262,7 +294,7 @@ def _whole_topic(line: str, text: str) -> str:
     return topic if is_whole else text
 
 
-def _content_words(text: str) -> list[str]:
+def content_words(text: str) -> list[str]:
     """Return the words that training has never seen outside a slot."""
     frame_words = classifier.model().frame_words
     return [word for word in classifier.words_of(text) if word not in frame_words]
@@ -396,7 +428,9 @@ def _time_slots(
         times["when"] = f"{day} {slots.find_time(english)}".strip()
     elif intent.name in {"/action due", "/action snooze", "/sig pause"}:
         days = slots.find_dates(_MID_MONTH.sub("15 ", english))
-        times["when"] = _day([day[0] for day in days[-1:]], context)
+        # "The March meeting" is no day, so the form asks for one.
+        named = _meeting_date(english, days)
+        times["when"] = _day([day[0] for day in days[-1:] if day[0] != named], context)
         if duration and context and not phrases:
             is_extension = intent.name == "/action due" and " in " not in english
             due = context.due_dates.get(values["A"]) if is_extension else None
@@ -513,6 +547,9 @@ def _new_time(
         english = change[1] if target else f"at {change[1]}"
     time = slots.find_time(english)
     shift = slots.find_duration(english)
+    if shift and not shift.days and _LENGTH.search(english):
+        minutes = shift.hours * 60 + shift.minutes
+        return f"{_day([target] if target else [], context)} {time} {minutes} min"
     if meeting and not target and shift:
         sign = -1 if slots.keyword("earlier", english) else 1
         start: datetime = meeting.starts_local + shift * sign
@@ -523,6 +560,10 @@ def _new_time(
         day += timedelta(days=slots.WEEKDAYS.index(target) - day.weekday())
         if context and day >= context.today:
             return f"{_format_day(day)} {time}".strip()
+    if meeting and target and target.startswith("the "):  # in the meeting's own month
+        month = meeting.starts_local.date().replace(day=1)
+        today = max(month - timedelta(days=1), context.today) if context else month
+        return f"{_day([target], Context(today=today))} {time}".strip()
     if meeting and target in {"next week", "next month"} and context:
         day = meeting.starts_local.date()
         step = relativedelta(weeks=1 if target == "next week" else 4)

@@ -9,6 +9,7 @@ from bot.intents.titles import sharing_most_words
 
 DONE = "/action done"
 DUE = "/action due"
+SNOOZE = "/action snooze"
 _CANCEL = "/action cancel"
 _SHOW = "/action show"
 _DROPPED = re.compile(
@@ -19,7 +20,9 @@ _PROMISED = re.compile(r"(?i)(?:\bwill|['\u2019]ll)\b")
 _HANDOVER = re.compile(
     r"(?i:can|could|maybe) (<@[^>]+>|[A-Z]\w+(?: [A-Z]\w+)?) (?:can )?(?:take|do)\b"
 )
-_OWN_DEADLINE = re.compile(r"(?i)(?:when|what)\b(?=.*\bmy\b).*\b(?:due|deadline)\b")
+_OWN_DEADLINE = re.compile(
+    r"(?i)(?:when|what)\b(?=.*\bmy\b).*\b(?:due|deadline)\b|(?:until|till|by) when\b"
+)
 _MORE_TIME = re.compile(
     r"(?i)\b(?:(?:more|extra) (?:time|days?|weeks?)|(?:days?|weeks?) (?:more|longer)"
     r"|another (?:week|month)|extension|takes? longer|(?:be|running) late)\b"
@@ -44,8 +47,8 @@ _QUESTION = re.compile(
 )
 _OTHER_SUBJECT = re.compile(
     r"(?i)\b(?:(?<!next )meeting|agenda|minutes|practice|decision|decided|agreed|poll"
-    r"|survey|vote|paper|remind|pause|snooze|cancel|assign|blocked|(?:note|log) it"
-    r"|(?:new|add) (?:action|task))|^\w+:(?= \w+ to )"
+    r"|survey|vote|paper|remind(?! me [ao])|pause|snooze|cancel|assign|blocked"
+    r"|(?:note|log) it|(?:new|add) (?:action|task))|^\w+:(?= \w+ to )"
 )
 
 
@@ -83,6 +86,8 @@ def read_report(
 
 
 def _intent_of(line: str, own_words: str) -> str:
+    if re.match(r"(?i)remind me (?:again )?(?:about|of) ", line):
+        return SNOOZE
     if _DROPPED.search(line):
         return _CANCEL
     is_promise = _PROMISED.search(line) and find_dates(in_english(line))

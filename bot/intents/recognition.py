@@ -80,7 +80,7 @@ _FROM_MEETING = re.compile(
 )
 # Two dates with their times outweigh the verb, and look like a new meeting.
 _MOVE = re.compile(r"(?i)(?:please )?(?:move|reschedule|postpone)\b")
-_COVERING_NOTE = re.compile(
+_BARE_HANDOVER = re.compile(
     r"(?i)(?:\w+,? )?(?:t?here (?:you (?:go|are)|it is|they are)|attached|voil[aà])\W*"
 )
 _LOOSE_REFERENCE = r"(?<![\w/=-])([PMADR]){}0*([1-9]\d{{0,8}})\b(?![:.]\d)"
@@ -99,6 +99,7 @@ _DONE_BY_TITLE = "/action done …"
 _BY_TITLE = (
     *("/action done", "/action show", "/action take", "/action due"),
     *("/action assign", "/action block", "/action start"),
+    *("/action snooze", "/action cancel"),
 )
 # What a request about an action is taken for when it has no reference.
 _MAY_NAME_ACTION = (
@@ -151,6 +152,13 @@ class Choice(NamedTuple):
     invocation: Invocation
     label: str
     unmatched: str = ""
+
+    def with_title(self, named: NamedAction) -> "Choice":
+        """Add a record's title to its reference in the label."""
+        if named.title in self.label:
+            return self
+        titled = f"{named.ref} (“{named.title}”)"
+        return self._replace(label=self.label.replace(named.ref, titled, 1))
 
 
 class Recognition(NamedTuple):
@@ -250,7 +258,8 @@ def _own_action(
     if others:
         name = "/action mine"
         return Recognition(name, [_choice(name, "", catalogue, context)])
-    request = f"{ref} {line}" if report.intent == own_actions.DUE else ref
+    has_date = report.intent in {own_actions.DUE, own_actions.SNOOZE}
+    request = f"{ref} {line}" if has_date else ref
     choice = _choice(report.intent, request, catalogue, context)
     if owner := report.new_owner:
         invocation = Invocation("/action", f"assign {ref} {owner}", asks_first=True)
@@ -279,7 +288,8 @@ def _named_action(
     is_report = not line.endswith("?") and not _REFUSAL.search(line)
     if name == "/action done" and not (finishable and is_report):
         name = "/action show"
-    if name not in _BY_TITLE or (named.is_vague and name != "/action done"):
+    is_doubtful = named.is_vague and recognition.is_sure and name != "/action done"
+    if name not in _BY_TITLE or is_doubtful:
         return None
     request = named.ref if name == "/action done" else named.line
     return _with_title(name, _choice(name, request, catalogue, context), named)
@@ -308,8 +318,7 @@ def _named_record(
 
 
 def _with_title(name: str, choice: Choice, named: NamedAction) -> Recognition:
-    label = choice.label.replace(named.ref, f"{named.ref} (“{named.title}”)", 1)
-    return Recognition(name, [choice._replace(label=label)])
+    return Recognition(name, [choice.with_title(named)])
 
 
 def _classify(line: str, catalogue: Catalogue, context: Context | None) -> Recognition:
@@ -425,7 +434,7 @@ def _is_denied(intent: Intent | None, line: str) -> bool:
     """Whether the wording rules out an intent, above all one that is hard to undo."""
     if intent is None:
         return False
-    if _COVERING_NOTE.fullmatch(line):
+    if _BARE_HANDOVER.fullmatch(line):
         return True
     if intent.name == "/sig leave":
         return bool(_FROM_MEETING.search(line) or _NEGATED.search(line))

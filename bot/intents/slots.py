@@ -100,6 +100,11 @@ _REWRITES = tuple(
     (re.compile(pattern), replacement)
     for pattern, replacement in (
         (r"\bhalf[ -](?:1 )?hour", "30 minute"),
+        (r"\b(?:noon|midday)\b", "12:00"),
+        (r"\bhalf past (\d\d?)\b(?! (?:day|week|month))", r"at \1.30"),
+        (r"(?<![\d./-])(\d\d?) ?- ?(\d\d?) ?(?:h|uhr)\b", r"\1:00-\2:00"),
+        # Nobody meets at 12.01.
+        (r"(?<![\d.])(\d\d?\.(?:0[1-46-9]|1[12]))\b(?!\.)", r"\1."),
         (r"\b1h30\b", "90 minute"),
         (r"\b(?:a )?fortnight", "2 week"),
         (r"\bmonatsende\b", "end month"),
@@ -119,6 +124,7 @@ _DATE = re.compile(
     rf"|(?:(?:{_WEEKDAY}),? (?=\d\d?[./](?:0?[1-9]|1[0-2])\b))?"
     r"(?:\d\d?[./]\d\d?[./](?:20)?\d\d|\d\d?\.\d\d?\.(?!\d)|\d\d?/\d\d?)"
     rf"|(?:1st|2nd|3rd|4th|last) (?:{_WEEKDAY}) (?:in )?(?:{_MONTH})"
+    r"|(?:end )?(?<!next )(?<!\d )week \d\d?(?![:.]\d| [A-Z])"
     rf"|end (?:next )?(?:week|month|{_MONTH})|(?:{_WEEKDAY}) next week"
     rf"|(?:next )?(?:{_WEEKDAY})|next (?:week|month)|last month"
     r"|the \d\d?(?:st|nd|rd|th)"
@@ -261,6 +267,9 @@ def word_class(word: str) -> str:
 def in_english(text: str) -> str:
     """Return folded text with its date words in English and no links or refs."""
     text = fold(REFERENCE.sub("_", URL.sub("_", text)))
+    text = re.sub(
+        r"\b(the \w+|next) one\b(?! (?:hour|day|week|month))", r"\1 meeting", text
+    )
     text = re.sub(r"[a-z]+", lambda word: _translate(word[0]), text)
     for pattern, replacement in _REWRITES:
         text = pattern.sub(replacement, text)

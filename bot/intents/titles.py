@@ -59,6 +59,17 @@ def sharing_most_words(line: str, titles: Mapping[str, str]) -> list[str]:
     return [ref for ref, score in scores.items() if score == max(scores.values())]
 
 
+def find_mentioned(line: str, titles: Mapping[str, str]) -> NamedAction | None:
+    """Like ``find_named``, for a line that is known to be about such records."""
+    refs = sharing_most_words(line, titles)
+    if len(refs) != 1:
+        return None if refs else find_named(line, titles)
+    (ref,) = refs
+    reworded = _with_reference(line, titles[ref], ref)
+    phrase = rf"(?:\b(?:the|my|our) )?{ref}(?: (?:one|practice|action|task)\b)?"
+    return NamedAction(ref, titles[ref], re.sub(phrase, ref, reworded))
+
+
 def find_quoted(line: str, titles: Mapping[str, str]) -> NamedAction | None:
     """Return the record that fits best, if the request quotes part of its title."""
     named = find_named(line, titles)

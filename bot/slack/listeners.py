@@ -11,7 +11,12 @@ from typing import Any
 from slack_bolt import App, Args, BoltResponse
 
 from bot.domain.common.command_lines import CommandLine, Grammar
-from bot.domain.common.errors import ConvenorError
+from bot.domain.common.errors import (
+    ConvenorError,
+    InvalidInputError,
+    NotAllowedError,
+    NotFoundError,
+)
 from bot.domain.common.files.content import ContentKind
 from bot.domain.common.permissions import Permission
 from bot.domain.common.text import decode_slack
@@ -63,7 +68,8 @@ class SlashCommand:
 
     With ``takes_pasted_text``, a long text goes to that handler whatever its first
     word. ``checks`` has the router's availability checks, by sub-command.
-    ``answer`` gets a request in plain words.
+    ``answer`` gets a request in plain words. ``reread`` gets a typed line and the
+    command that it failed as, and returns whether it could answer it as a sentence.
     """
 
     name: str
@@ -74,6 +80,7 @@ class SlashCommand:
     takes_pasted_text: bool = False
     checks: dict[str, Callable[[Any, str, str], None]] = field(default_factory=dict)
     answer: SubcommandHandler | None = None
+    reread: Callable[[Args, str, str], bool] | None = None
     grammar: Grammar = field(init=False)
 
     def __post_init__(self) -> None:
@@ -94,7 +101,16 @@ class SlashCommand:
         if self.answer and line.request and not is_confirmed:
             self.answer(args, line.request)
         elif line.subcommand in self.subcommands:
-            self.subcommands[line.subcommand](args, text)
+            try:
+                self.subcommands[line.subcommand](args, text)
+            except (InvalidInputError, NotFoundError, NotAllowedError) as error:
+                failed = f"{self.name} {line.subcommand} {line.arguments}".strip()
+                may_differ = line.arguments or isinstance(error, NotAllowedError)
+                if not (
+                    may_differ and self.reread and self.reread(args, typed, failed)
+                ):
+                    raise
+                return
         elif line.subcommand == "help":
             reply(args, self.help.short(self.name, self.permissions_of(args)))
         elif self.fallback is not None:

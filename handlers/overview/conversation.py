@@ -2,53 +2,42 @@
 
 import re
 from dataclasses import replace
-from functools import partial
-from typing import Any, ParamSpec, TypeVar
+from typing import Any
 
 from bot.domain.common.errors import (
-    NotAllowedError,
-    NotFoundError,
+    ConvenorError,
     UnavailableError,
 )
 from bot.domain.common.files.content import is_content
 from bot.domain.common.pasting import slack_input
 from bot.domain.common.text import MENTION, decode_slack
-from bot.domain.meetings import Meeting
-from bot.domain.meetings.views import MeetingFilter
 from bot.intents import catalogue, slots, subjects
-from bot.intents.context import ClusterName, Context
+from bot.intents.context import Context
 from bot.intents.recognition import (
     Invocation,
     Recognition,
     recognise,
-    with_references,
 )
-from bot.services.actions import queries as action_queries
-from bot.services.group import clusters, members
-from bot.services.group.unit_of_work import UseCase
-from bot.services.meetings import queries as meeting_queries
+from bot.services.group import members
 from bot.services.overview import home
-from bot.services.polls import commands as poll_commands
 from bot.slack import origins
 from bot.slack.callers import possible_groups
 from bot.slack.durable_jobs.job import button_request
 from bot.slack.router import Request, Router
+from handlers import actions as action_handlers
 from handlers.group import pending
 from handlers.group.buttons import useful_buttons
 from handlers.group.onboarding import member_or_welcome
 from handlers.group.setup import explain_no_group
 from handlers.imports import uploads
-from handlers.overview import offers
+from handlers.overview import contexts, offers
 from handlers.practices import short_form as short_form_handlers
 from templates.common import buttons
 from templates.common.messages import sentence
 from templates.imports import uploads as upload_views
 from templates.overview import conversation, group_card
 from templates.overview.home import summary
-from templates.whitepaper.documents.export import reading_format
 
-P = ParamSpec("P")
-T = TypeVar("T")
 _MAX_GROUPS = 20
 _SHARE = "/practice new"
 _COVERING_NOTE = re.compile(r"(?i)\b(?:here|attached|above|this is)\b")
@@ -71,6 +60,7 @@ def bind(on: Router) -> None:
     )
     for command in on.listeners.commands.values():
         command.answer = lambda args, text: answer(on.request(args), text)
+        command.reread = lambda args, *lines: _reread(on.request(args), *lines)
     on.event("app_mention", handler=_on_message)
     on.event("message", handler=_on_direct_message)
     groups = (f"{conversation.IN_GROUP}_{index}" for index in range(_MAX_GROUPS))
@@ -84,20 +74,56 @@ def _on_direct_message(request: Request) -> None:
 
 
 def answer_sentence(command: str, request: Request, text: str) -> None:
-    """Answer free text after a command; a single word is a mistyped subcommand."""
+    """Answer free text after a command, which may also describe a new record."""
     first, _, more = text.partition(" ")
-    context = Context(today=request.deps.clock().date())
-    recognition = subjects.recognise_about(command, text, _catalogue(request), context)
-    is_understood = recognition.intent not in {catalogue.UNCLEAR, catalogue.OFF_TOPIC}
-    if recognition.intent == subjects.NEW_MEETING:
+    is_one_word = not slots.REFERENCE.sub("", more)
+    is_typo = is_one_word and request.listeners.help.nearest(command, first)
+    # A button may replay a line that the user has confirmed as a task.
+    is_confirmed = command == "/action" and "is_replayed" in request.args.body
+    found = Recognition(catalogue.UNCLEAR)
+    if not (is_typo or is_confirmed or subjects.is_new_record(command, text)):
+        found = _read_sentence(request, command, request.raw_arguments)
+    is_doubtful = found.is_sure and found.choices[1:]
+    if is_doubtful and not offers.is_available(request, found.choices[0].invocation):
+        found = Recognition(catalogue.UNCLEAR)  # only a new action is left
+    is_understood = found.intent not in {catalogue.UNCLEAR, catalogue.OFF_TOPIC}
+    if found.intent == subjects.NEW_MEETING:
         request.listeners.commands[command].subcommands["schedule"](request.args, text)
-    elif more and (is_understood or recognition.choices):
+    elif is_understood or (more and found.choices):
         answer(request, f"{command}: {request.raw_arguments}")
+    elif command == "/action":
+        action_handlers.new_command(request, text)
     elif command == "/practice":
         short_form_handlers.free_text_command(request, text)
     else:
         useful = useful_buttons(request, command)
         request.reply(request.listeners.help.unknown(command, first, *useful))
+
+
+def _read_sentence(request: Request, command: str, text: str) -> Recognition:
+    try:
+        context = contexts.context_of(
+            replace(request, known_caller=request.caller), text
+        )
+    except ConvenorError:  # they will be asked to join, or which group they mean
+        context = Context(today=request.deps.clock().date())
+    return subjects.recognise_about(command, text, _catalogue(request), context)
+
+
+def _reread(request: Request, typed: str, failed: str) -> bool:
+    """Answer a line that failed as a command, if it has another, permitted meaning."""
+    if "is_replayed" in request.args.body or not typed:
+        return False
+    command = failed.partition(" ")[0]
+    found = _read_sentence(request, command, typed)
+    if not (found.is_sure and found.choices):
+        return False
+    other = found.choices[0].invocation
+    is_new = subjects.is_other_reading(other, failed)
+    if not (is_new and offers.is_available(request, other)):
+        return False
+    answer(request, f"{command}: {typed}")
+    return True
 
 
 def _on_message(request: Request) -> None:
@@ -184,7 +210,7 @@ def _answer_in(request: Request, sig_id: int, text: str) -> None:
     elif not recognition.is_sure or recognition.intent == catalogue.OFF_TOPIC:
         request.reply(conversation.clarification(sig, recognition, text))
     elif recognition.choices:
-        request.reply(conversation.confirmation(sig, recognition.choices[0]))
+        request.reply(conversation.confirmation(sig, *recognition.choices[:2]))
     elif recognition.intent in {catalogue.GREETING, catalogue.WAITING}:
         request.reply(summary.screen(request.read(home.read, offsets={})))
     else:
@@ -194,9 +220,7 @@ def _answer_in(request: Request, sig_id: int, text: str) -> None:
 def _recognise(request: Request, text: str) -> tuple[str, Recognition]:
     """Return a request's words and meaning; "/meeting: …" names its subject."""
     intents = _catalogue(request)
-    context = (
-        offers.with_open_actions(request, _context(request, text)) if text else None
-    )
+    context = contexts.context_of(request, text) if text else None
     command, _, words = text.partition(": ")
     if context and words and command in intents.commands:
         return words, subjects.recognise_about(command, words, intents, context)
@@ -219,7 +243,7 @@ def _accompanied_upload(
 
 def _show_subject(request: Request, command: str) -> None:
     if command == "/sig" and (
-        roster := _read_if_allowed(request, members.list_members)
+        roster := contexts.read_if_allowed(request, members.list_members)
     ):
         request.reply(group_card.card(request.caller.sig, roster))
     else:
@@ -247,47 +271,6 @@ def _catalogue(request: Request) -> catalogue.Catalogue:
     commands = request.listeners.commands.values()
     subcommands = {command.name: command.subcommands for command in commands}
     return catalogue.Catalogue(request.listeners.intents, subcommands)
-
-
-def _read_if_allowed(
-    request: Request, use_case: UseCase[P, T], *args: P.args, **kwargs: P.kwargs
-) -> T | None:
-    """Run a query; None if its subject doesn't exist or the user may not see it."""
-    try:
-        return request.read(use_case, *args, **kwargs)
-    except (NotAllowedError, NotFoundError):
-        return None
-
-
-def _meetings(request: Request, which: MeetingFilter) -> tuple[Meeting, ...]:
-    page = _read_if_allowed(request, meeting_queries.list_meetings, period=which)
-    return page.meetings if page else ()
-
-
-def _context(request: Request, text: str) -> Context:
-    register = _read_if_allowed(request, clusters.list_clusters)
-    polls = _read_if_allowed(request, poll_commands.list_polls) or ()
-    due_dates = {}
-    for ref in slots.REFERENCE.findall(with_references(text))[:1]:
-        if ref[0] != "A":
-            continue
-        details = _read_if_allowed(request, action_queries.show, reference=ref)
-        if details and details.view.action.due_on:
-            due_dates[ref] = details.view.action.due_on
-    return Context(
-        today=request.today,
-        upcoming=_meetings(request, MeetingFilter.COMING),
-        past=_meetings(request, MeetingFilter.PAST),
-        cancelled=_meetings(request, MeetingFilter.CANCELLED),
-        clusters=[
-            ClusterName(cluster.name, cluster.country)
-            for cluster in (register.clusters if register else ())
-        ],
-        current_polls=[poll.number for poll in polls if not poll.is_ended],
-        paper_format=reading_format(),
-        due_dates=due_dates,
-        similar_titles=partial(offers.similar_titles, request),
-    )
 
 
 def _is_content(text: str) -> bool:

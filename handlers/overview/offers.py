@@ -68,7 +68,7 @@ def screen(request: Request, recognition: Recognition) -> Recognition:
     """
     if not recognition.is_sure:
         choices = [
-            c for c in recognition.choices if _is_available(request, c.invocation)
+            c for c in recognition.choices if is_available(request, c.invocation)
         ]
         return recognition._replace(choices=choices)
     for choice in recognition.choices:
@@ -77,7 +77,8 @@ def screen(request: Request, recognition: Recognition) -> Recognition:
     return recognition
 
 
-def _is_available(request: Request, invocation: Invocation) -> bool:
+def is_available(request: Request, invocation: Invocation) -> bool:
+    """Whether the caller could run a command now."""
     try:
         _require_available(request, invocation)
     except ConvenorError:

@@ -8,7 +8,6 @@ from slack_sdk.models.views import View
 
 from bot.domain.common.errors import UnavailableError
 from bot.domain.common.form_input import FormValues
-from bot.domain.common.permissions import Permission
 from bot.domain.common.references import RecordKind, label
 from bot.domain.meetings.views import MeetingFilter
 from bot.domain.scheduling.agendas import split_reference
@@ -241,14 +240,9 @@ def _submit_recurrence(request: Request) -> Post | View:
 
 
 def link_command(request: Request, text: str) -> None:
-    """Save the typed join link or ask for one; those who may not are shown it."""
+    """Save the typed join link or ask for one."""
     name, scheme, rest = text.partition("https://")
     name = name.removesuffix("to ")
-    may_set = request.caller.may(request.deps.clock, Permission.SCHEDULE_MEETINGS)
-    if not (scheme or may_set) and "command" in request.args.body:
-        join = {"command": COMMAND, "text": f"join {name}"}
-        request.redispatch(join, sig_id=request.caller.sig.id)
-        return
     editable = request.read(scheduling_commands.editable, text=name.strip())
     if scheme:
         request.reply(
@@ -275,6 +269,9 @@ def _save_link(request: Request, number: int, values: FormValues) -> Post:
 
 def cancel_command(request: Request, text: str) -> None:
     name, reason = _split_name(text, "because")
+    if others := re.match(r"(?:(?:and )?M-\d+[ ,]*)+", reason):
+        request.report_unused(others[0].strip(" ,"))
+        reason = reason[others.end() :]
     editable = request.read(scheduling_commands.editable, text=name.strip())
     state = replace(
         _form_state(request, editable), typed={"reason": reason[:REASON_LIMIT]}

@@ -100,7 +100,7 @@ def small_talk(sig: Sig, intent: str) -> Post:
     return _with_shortcuts(sig, f"{_ABOUT.format(mrkdwn(sig.name))}\n{_EXAMPLES}")
 
 
-def confirmation(sig: Sig, choice: Choice) -> Post:
+def confirmation(sig: Sig, choice: Choice, alternative: Choice | None = None) -> Post:
     """Ask before a request in plain words changes anything."""
     # Mentions are kept, so that Slack shows the person's name.
     parts = MENTION.split(choice.label)
@@ -111,6 +111,10 @@ def confirmation(sig: Sig, choice: Choice) -> Post:
         question = f"I can't find a meeting for “{choice.unmatched}”. {question}"
     yes = _choice_button(sig, "Yes", buttons.INTENT_ACTIONS[0], choice)
     other = buttons.button("Something else", buttons.MORE, sig.id)
+    if alternative:
+        other = _choice_button(
+            sig, alternative.label, buttons.INTENT_ACTIONS[1], alternative
+        )
     return Post.of(f"{question}?", menus.answers([yes, other]))
 
 

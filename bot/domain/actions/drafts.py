@@ -56,7 +56,14 @@ _TASK_VERB = (
 )
 # "Luca send the logo", but not "Group call with the printer".
 _SUBJECT = re.compile(
-    rf"(?!(?i:group) )((?:\S+ ){{,3}}?\S+?)[:,]? (?:to |please )?(?={_TASK_VERB})"
+    r"(?:(?:assign|ask|for) (?:to )?)?(?!(?i:group) )((?:\S+ ){,3}?\S+?)"
+    rf"[:,]? (?:to |please )?(?={_TASK_VERB})"
+)
+# "Draft the foreword, Anna, by Friday", but not "Invite Luca, Anna and Piet".
+_SET_APART = re.compile(
+    r"(?:(?:, | - | )(?:owner|responsible|resp\.|assigned to):? |, | - | \()"
+    r"([A-ZÀ-Þ]\w+(?: [A-ZÀ-Þ]\w+)?)\)?"
+    r"(?=$|(?:,| -)? (?:by|before|until|due|deadline|next|end|week|\w+day|\d))"
 )
 # "Send it for the 15/01" has a deadline, unlike "book a room for the 15/01".
 _DELIVERED_FOR = re.compile(
@@ -65,10 +72,20 @@ _DELIVERED_FOR = re.compile(
     r"(?=(?:the |\w+day )?\d\d?"
     r"(?:[./](?:0?[1-9]|1[0-2])|\w{,2} (?:of )?(?-i:[A-Z])\w+)\.?$)"
 )
+_DELIVERED_UNTIL = re.compile(
+    rf"(?i)^(?!.*\b(?:not|books?|open|keep|hold|extend|postpone|by|due|every)\b)"
+    rf"(.{{,60}}\b{_TASK_VERB}.{{,200}}?),? (?:until|till|(?<!the )latest|DL) (?=\S)"
+)
 _MYSELF = re.compile(
     r"(?:for )?(?:me(?::| to)|I(?:['\u2019]ll| will| must| should| (?:have|need) to"
     rf"|(?:['\u2019]m| am) going to|(?= {_TASK_VERB}(?!not )))) ",
     re.IGNORECASE,
+)
+_NEW_TASK = re.compile(
+    r"(?i)<|@|(?:for \S+|\w+:) |(?:\S+ ){1,3}(?:will|must|should) (?!be |take over)"
+    rf"|(?:\S+ ){{1,3}}to {_TASK_VERB}"
+    rf"|(?-i:[A-Z]\w* )?(?!give|take|set|complete){_TASK_VERB}"
+    r"|.* (?:by|before) (?:\w+day|end|next|the|\d\d?(?! (?:day|week|month)))\b"
 )
 # "Draft the survey @Anna", but neither "Call @Anna" nor "Discuss it with @Anna".
 _LATE_OWNER = re.compile(
@@ -191,6 +208,11 @@ class ParsedActionLine:
     ambiguous: OwnerMatch | None = None
 
 
+def is_task(line: str) -> bool:
+    """Whether a line has an owner or a verb that marks it as a new task."""
+    return bool(_NEW_TASK.match(line)) and not re.search(r"\bA-\d", line[:40])
+
+
 def with_owner_first(line: str) -> str:
     """Move an owner who is mentioned after the task to the front."""
     late = _LATE_OWNER.fullmatch(line)
@@ -200,13 +222,14 @@ def with_owner_first(line: str) -> str:
 
 
 def with_marked_deadline(task: str) -> str:
-    """Replace "for" with "by" before the day on which something is delivered."""
-    marked = _DELIVERED_FOR.sub(r"\1 by ", task)
+    """Write "by" for "for" or "until" before the day when something is delivered."""
+    marked = _DELIVERED_UNTIL.sub(r"\1 by ", _DELIVERED_FOR.sub(r"\1 by ", task))
     if marked == task:
         return task
     # Any day will do to tell "for 3 May" from "for 3 SMEs".
     match = dates.find(marked, DateContext(day=date(2000, 1, 1)))
-    return task if isinstance(match.reading, InvalidDate | None) else marked
+    is_date = not isinstance(match.reading, InvalidDate | None)
+    return marked if is_date and task.startswith(match.title) else task
 
 
 def mentioned_user_ids(line: str) -> tuple[str, ...]:
@@ -249,14 +272,17 @@ def parse_line(
 
 
 def _marked_owner(text: str, index: OwnerIndex) -> str:
-    """Put a colon after the owners, if only a verb shows where their names end."""
-    subject = _SUBJECT.match(text)
-    if not subject or index.split_line(text)[0]:
+    """Put the owners first with a colon, if only a verb or commas set them apart."""
+    if index.split_line(text)[0]:
         return text
-    name = "all" if subject[1] in {"@channel", "@here"} else subject[1]
-    matches = index.resolve_each(name)
-    if matches and all(each.is_known and not each.is_partial for each in matches):
-        return f"{name}: {text[subject.end() :]}"
+    for match in filter(None, (_SUBJECT.match(text), *_SET_APART.finditer(text))):
+        before = text[: match.start()].rpartition(" ")[2]
+        if before.istitle() and index.resolve(before).is_known:  # a list of names
+            continue
+        name = "all" if match[1] in {"@channel", "@here"} else match[1]
+        matches = index.resolve_each(name)
+        if matches and all(each.is_known and not each.is_partial for each in matches):
+            return f"{name}: {text[: match.start()]}{text[match.end() :]}"
     return text
 
 

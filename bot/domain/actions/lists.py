@@ -22,7 +22,18 @@ _SYNONYMS = {
     **dict.fromkeys(("done", "completed", "closed"), "all"),
     **dict.fromkeys(("my", "me"), "mine"),
 }
-_FILLERS = ("for", "from", "of", "to", "assigned", "actions", "items", "tasks", "list")
+_FILLERS = (
+    "for",
+    "from",
+    "of",
+    "to",
+    "assigned",
+    "actions",
+    "items",
+    "tasks",
+    "list",
+    "points",
+)
 _FILTER_WORDS = "|".join(("open|overdue|all|mine", *_SYNONYMS, *_FILLERS))
 # A pattern for a line that has nothing but filters.
 ONLY_FILTERS = (

@@ -1,6 +1,7 @@
 """The grammar of all slash commands: command words, a record's number, and the rest."""
 
 import re
+from calendar import month_abbr, month_name
 from collections.abc import Collection, Iterator
 from itertools import product
 from typing import NamedTuple
@@ -40,13 +41,25 @@ _DESCRIBED = grammar(
     "[THE OF FROM ON CONNECTOR NUMBER ORDINAL MEETING THIS_OR_NEXT]*"
     "[LAST MONTH WEEKDAY RELATIVE_DAY] ([^OTHER]*$)?"
 )
+_MONTH = rf"(?:\d\d?\w* )?(?:{'|'.join([*month_name[1:], *month_abbr[1:]])})"
+# "Budget for the March meeting" is not a topic of the next one.
+_NAMES_MEETING = re.compile(
+    rf"(?i)\b(?:to|for|on) (?:the )?(?:{_MONTH} meeting|meeting (?:of|on|in) {_MONTH})"
+    rf"|^(?:(?:to|for) )?{_MONTH}(?: meeting)?(?: ?:| add )"
+)
 _QUESTION = re.compile(
     r"(?i)(?:what|which|who|when|where|how|is)"
-    r"(?:(?:\W?s| is| are| do| did| has| have| many)\b[^.\n]{,60}|\b[^.\n]{,80}\?)"
+    r"(?:(?:\W?s| is| are| was| do| did| has| have| many)\b[^.\n]{,60}"
+    r"|\b[^.\n]{,80}\?)"
     r"|what (?:I have|I need|I must|needs)\b.{,30}|(?:any|are there|do we).{,60}\?"
 )
 # A number near the start marks a command, however long: "Reject P-7 because…".
 _EARLY_NUMBER = re.compile(r"(?s).{,17}\b[A-Za-z]-\d")
+# Words that add nothing to a command, and aren't worth quoting as unused.
+_IMPLIED = re.compile(
+    r"(?i)(?:\b(?:please|pls|thanks|now|the|an?|my|from|edited|version|document|file"
+    r"|word|pdf)\b\W*)+"
+)
 _MAX_WORDS = 8
 _DATE_LENGTH = 40
 
@@ -130,10 +143,10 @@ class Grammar:
                 follow = _free_text if route.wording.is_free_text else self._follow
                 if line := follow(route, split, text):
                     return line
-        if self._takes_content and is_question(text):
+        if self._command == "/decision" and (
+            is_question(text) or re.match(r"D-\d+:? [a-z]", text)
+        ):
             return CommandLine(None, text, request=f"{self._command} {text}")
-        if self._takes_content and re.match(rf"{self._letter}-\d+:? [a-z]", text):
-            return CommandLine(None, text, request=text)  # "A-2 needs another week"
         return None
 
     def _splits(self, text: str) -> Iterator[_Split]:
@@ -219,7 +232,9 @@ class Grammar:
             return CommandLine(route.subcommand, split.rest) if is_own_name else None
         is_argument = re.match(r"(?i)(?:to|because|by) |<?http", split.rest)
         described = _DESCRIBED.match(_date_tokens(split.rest))
-        if described and not is_argument and (described.lastindex or not has_topic):
+        is_dated = described and (described.lastindex or not has_topic)
+        is_named = route.subcommand == "agenda" and _NAMES_MEETING.search(split.rest)
+        if is_named or (is_dated and not is_argument):
             return CommandLine(None, text)  # "cancel the March meeting" is a sentence
         if is_own_name or is_argument or has_topic:
             return _line(route._replace(takes=Takes.TEXT), split)
@@ -262,7 +277,7 @@ def _line(route: Route, split: _Split) -> CommandLine:
     if number and not is_remark and _MORE_NUMBERS.match(split.rest):
         rest = split.rest  # its punctuation tells a list of numbers from a comment
     elif route.takes in {Takes.NOTHING, Takes.NUMBER}:
-        unused = rest
+        unused = "" if _IMPLIED.fullmatch(rest) else rest
         rest = ""
     arguments = " ".join(filter(None, (number, route.wording.adds, rest)))
     request = route.wording.request.format(arguments)

@@ -43,6 +43,7 @@ _TIMES = (
     rf"{_HOUR}\.(?!05|10)[0-5][05]",
     rf"{_HOUR}\.(?:05|10)(?!\.)",
     rf"(?P<days>(?![1-6]\D\d (?-i:[A-Z])){_HOUR}[-\u2013]{_HOUR})",
+    rf"(?<=, ){_HOUR}(?= to \d\d(?:,| +\|))",
     rf"{_HOUR}(?= (?:[CEW]ES?T|UTC|GMT|BST)\b)",
 )
 _NOON = 12
@@ -102,7 +103,7 @@ _NOT_IN_A_DAY = kind_set("OTHER STOP TIME HOLIDAY MEETING CONNECTOR")
 _DAY = date | AmbiguousDate | PastDate
 _JOINERS = (
     "a|an|the|on|at|for|from|of|to|and|about|called|every|each|starting|recurring"
-    "|repeat|title|date|time|duration|because|same time"
+    "|repeat|title|date|time|duration|because|same (?:time|hour|place)|please"
 )
 _EDGE = rf"(?:[\s,;:.@\u2013\u2014-]|\b(?:{_JOINERS})(?![\w-]))"
 
@@ -237,7 +238,7 @@ class _Reader:
         rule = self._take(rf"\b{lead}(?:(other|{_NTH}) )?({_WEEKDAY})s?\b")
         if not rule and not has_interval:
             return None
-        if last := self._take_limit("until"):
+        if last := self._take_limit("(?:until|till|through|(?<=[a-z] )to)"):
             self.values["ends_on"] = str(last.last)
         if not rule:
             return None
