@@ -116,7 +116,7 @@ _COMMANDS = (
         wordings=[
             Wording("outline, sections, contents, toc", after="draft, list, show"),
             Wording("add section, add chapter"),
-            Wording("add practice, include, exclude, remove practice"),
+            Wording("add practice, include, exclude, leave out, remove practice"),
         ],
         use_case=outline_service.outline,
         help="list the sections; reorder or leave out practices and recommendations",

@@ -194,7 +194,10 @@ def _read_slots(
         values["cluster"] = _cluster(line, context) or (
             "" if slots.find_country(line) else values.get("text", "")
         )
-    if intent.name in _DIRECTORIES and (cluster := _cluster(line, context)):
+    is_place = intent.name == "/sig contacts …" and values["text"].istitle()
+    if (is_place or intent.name in _DIRECTORIES) and (
+        cluster := _cluster(line, context)
+    ):
         name = (
             "/sig contacts …" if slots.keyword("people", line) else "/sig clusters show"
         )

@@ -21,8 +21,9 @@ _NOT_SCHEDULING = re.compile(
     r"/action|/sig (?:ask|pause|recap)"
     r"|/meeting (?:move|cancel|re|rsvp|poll|minutes|agenda|attendance)"
 )
-_CHANGES_MEETING = re.compile(
-    rf"(?:change|{say.POSTPONE.replace(', ', '|')}) |.*(?:M-\d|-&gt;|→)"
+_EXISTING_MEETING = re.compile(
+    rf"(?:I(?! want| need| would)|change|{say.POSTPONE.replace(', ', '|')}) "
+    r"|.*(?:M-\d|-&gt;|→)"
 )
 # An intent of another command needs one of that command's words.
 _EVIDENCE = {
@@ -157,7 +158,7 @@ def _about_practices(text: str, own: Catalogue, context: Context) -> Recognition
 def _is_new_meeting(text: str, intent: str, context: Context) -> bool:
     if "?" in text or is_question(text):
         return False
-    if _NOT_SCHEDULING.match(intent) or _CHANGES_MEETING.match(text):
+    if _NOT_SCHEDULING.match(intent) or _EXISTING_MEETING.match(text):
         return False
     values, _, days = read_details(text, today=context.today, zone="UTC")
     # Not with a period such as "next week".
