@@ -63,6 +63,18 @@ _COMMANDS = (
         check=live_handlers.check_end,
     ),
     Command(
+        "/meeting template",
+        handler=approval_handlers.template_command,
+        takes=Takes.NUMBER,
+        wordings=[
+            Wording(
+                "template, minutes template, word template",
+                after=f"{say.SHOW}, {say.CREATE}, {say.EXPORT}, send",
+            )
+        ],
+        use_case=documents.get_template,
+    ),
+    Command(
         "/meeting minutes",
         "M-4",
         handler=approval_handlers.minutes_command,

@@ -82,10 +82,6 @@ def _extend_series(db: Database, clock: Clock, sig: Sig) -> None:
 # "add EHDS to the agenda" and "add @Anna" are not about a new meeting.
 _NO_OTHER_SUBJECT = r"(?!<@|.*\b(?:agenda(?!:)|calendar|guest|notes?|to meeting)\b)"
 _SHIFT = r"(?:\d+|an?|one|two) (?:min|minute|hour|day|week)s? (?:later|earlier)$"
-_TEMPLATE_HINT = (
-    "The chair and secretariat can select Minutes template on a meeting that has no "
-    "minutes yet. It may be under ⋯."
-)
 _COMMANDS = (
     Command(
         "/meeting next",
@@ -186,12 +182,6 @@ _COMMANDS = (
             Wording(f"{say.SHOW}, status"),
             Wording(
                 "invite, add", "<@", note="All members are invited to every meeting."
-            ),
-            Wording(
-                "template, minutes template",
-                rf"{say.END}|(?:for |of )?(?:M-|meeting )?\d+$",
-                after=f"{say.SHOW}, {say.CREATE}, {say.EXPORT}, send",
-                note=_TEMPLATE_HINT,
             ),
         ],
         use_case=meeting_queries.show,

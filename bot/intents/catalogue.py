@@ -93,6 +93,7 @@ INTERCHANGEABLE = (
     {"/practice search …", "/sig contacts …"},
     {"/sig recap", "/meeting minutes"},
     {"/sig members", "/sig clusters", "/sig clusters show"},
+    {"/action list", "/action mine"},
     {WAITING, "/action mine"},
     {WAITING, "/practice review"},
     {GREETING, THANKS, GOODBYE},

@@ -112,9 +112,15 @@ _REWRITES = tuple(
         (rf"\b(o|za|na) ({_UNIT})\b", r"\1 1 \2"),  # Polish has no article
         (rf"\b(?:(?:of|de|del|des|du|van|the|la|di) )+(?={_MONTH}|month|week)", ""),
         (rf"\b(week|month|{_WEEKDAY}) next\b(?! week)", r"next \1"),
+        (r"\b(the|for|on|to|until|by) day (\d\d?)\b(?![./:]\d)", r"\1 the \2th"),
         (rf"(\d)(?:st|nd|rd|th|er|\.)? ?({_MONTH})", r"\1 \2"),
         (rf"(?<!\d )\b({_MONTH}) (\d\d?)(?:st|nd|rd|th)?\b(?![:.]\d)", r"\2 \1"),
         (rf"\b(?:{_WEEKDAY}),? (?:the )?(\d\d?(?:st|nd|rd|th))\b", r"the \1"),
+        (rf"\b({_WEEKDAY}),? the (?=\d)", r"\1 "),
+        (
+            rf"\bfrom ([7-9]|1\d) to ([7-9]|1\d)\b(?![:./]\d| ?(?:{_MONTH}|[ap]m))",
+            r"from \1h to \2h",
+        ),
         (r"\b(i|we|you|it|abbiamo|non) May\b|^May (?=i|we)", r"\1"),
         (r"\b(guten|good) tomorrow|\bgood day", ""),
     )
@@ -132,7 +138,8 @@ _DATE = re.compile(
 )
 _CLOCK = r"\d\d?(?:[:hu]\d\d(?: ?(?:[ap]m|h|uhr))?|(?:\.\d\d)? ?(?:[ap]m|h|uhr))\b"
 _TIME = re.compile(
-    rf"\b(?P<clock>{_CLOCK}(?: ?- ?{_CLOCK})?(?: (?:[cew]es?t|utc|gmt|bst|uk time)\b)?)"
+    rf"\b(?P<clock>{_CLOCK}(?: ?(?:-|to) ?{_CLOCK})?"
+    r"(?: (?:[cew]es?t|utc|gmt|bst|uk time)\b)?)"
     r"|\b(?:om|a) (?P<with_unit>\d\d?) hour\b(?! (?:later|earlier))"
     r"|(?:\b(?:at|um|alle|om|o|las) | (?=\d\d?\.(?:00|15|30|45)\b))"
     r"(?P<bare>\d\d?(?:\.\d\d)?)\b"
@@ -386,10 +393,10 @@ def describes(phrase: str, day: date, today: date) -> bool:
     """Whether a phrase of ``find_dates`` fits a day: "March" fits any day in March."""
     if phrase == "next week":
         return (day - timedelta(weeks=1)).isocalendar()[:2] == today.isocalendar()[:2]
-    if phrase == "next month":
-        return day.replace(day=1) == today + relativedelta(months=1, day=1)
-    if phrase == "last month":
-        return day.replace(day=1) == today + relativedelta(months=-1, day=1)
+    if phrase.startswith("week "):
+        return phrase == f"week {day.isocalendar().week}"
+    if months := {"next month": 1, "last month": -1}.get(phrase):
+        return day.replace(day=1) == today + relativedelta(months=months, day=1)
     words = set(re.findall(r"[A-Z]\w+|\d+", phrase)) - {"Easter", "Christmas"}
     if words and not re.search(r"\d[./-]", phrase):
         return words <= set(f"{day:%A %-d %d %B %Y}".split())

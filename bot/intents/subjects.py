@@ -38,6 +38,12 @@ _COMMAND = re.compile(
     r"|recent|any\w*|my|am I|wh\w+|how|is|has|was|did|deadlines?|overdue|completed)\b"
     r"|.{,40}\b[AP]-\d|.*\?$"
 )
+# "The survey report" is not the action about the survey.
+_OTHER_OBJECT = re.compile(
+    r"A-\d+ (?!(?:\w{1,3}|\w+(?:ed|day|ing)|will|done|sent|went|ready|until|till|over"
+    r"|needs?|takes|goes|next|from|with"
+    r"|deadline|status|please|complete|tomorrow)\b)[a-z]"
+)
 # Unlike a title, such as "peer review".
 _REQUEST = re.compile(r"(?=[a-z]).*\b(?:for|to|by|from|in|not|my|me|I|we|still|all)\b")
 
@@ -109,6 +115,8 @@ def _about_actions(text: str, own: Catalogue, context: Context) -> Recognition:
     """Recognise a request about existing actions; a new one is the alternative."""
     titles = {**context.own_actions, **context.managed_actions, **context.other_actions}
     named = None if REFERENCE.search(text) else find_mentioned(text, titles)
+    if named and _OTHER_OBJECT.search(named.line) and not is_question(text):
+        return Recognition(UNCLEAR)
     line = named.line if named else text
     found = recognise(text, own, context)
     if not (found.is_sure and _numbered(found)):

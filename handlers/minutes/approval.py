@@ -11,6 +11,7 @@ from bot.domain.common.references import RecordKind, is_reference, parse
 from bot.domain.meetings import MinutesStatus
 from bot.domain.minutes import MinutesSource
 from bot.services.group.setup import channels
+from bot.services.meetings import queries as meeting_queries
 from bot.services.minutes import commands as minutes_commands
 from bot.services.minutes import documents, live, restorations
 from bot.services.scheduling import commands as scheduling_commands
@@ -254,7 +255,13 @@ def _send_files(request: Request, record: MinutesSource) -> None:
 
 def _send_template(request: Request) -> None:
     request, button = group_button(request, MeetingButton)
-    template = request.read(documents.get_template, text=str(button.number))
+    template_command(request, str(button.number))
+
+
+def template_command(request: Request, name: str) -> None:
+    """Send the minutes template for a meeting, by default the next one."""
+    number = request.read(meeting_queries.show, text=name).meeting.number
+    template = request.read(documents.get_template, text=str(number))
     messages = blank.sending(template.meeting)
     request.send_files(lambda: [blank.word_file(template)], messages)
 

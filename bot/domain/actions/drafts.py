@@ -57,7 +57,7 @@ _TASK_VERB = (
 # "Luca send the logo", but not "Group call with the printer".
 _SUBJECT = re.compile(
     r"(?:(?:assign|ask|for) (?:to )?)?(?!(?i:group) )((?:\S+ ){,3}?\S+?)"
-    rf"[:,]? (?:to |please )?(?={_TASK_VERB})"
+    rf"[:,]? (?:(?:\w+ responsible )?to |please )?(?={_TASK_VERB})"
 )
 # "Draft the foreword, Anna, by Friday", but not "Invite Luca, Anna and Piet".
 _SET_APART = re.compile(
@@ -85,6 +85,8 @@ _NEW_TASK = re.compile(
     r"(?i)<|@|(?:for \S+|\w+:) |(?:\S+ ){1,3}(?:will|must|should) (?!be |take over)"
     rf"|(?:\S+ ){{1,3}}to {_TASK_VERB}"
     rf"|(?-i:[A-Z]\w* )?(?!give|take|set|complete){_TASK_VERB}"
+    r"|(?-i:[A-Z]\w+ to [a-z])|(?:list|export) the (?!.*(?:action|task))"
+    r"|show (?:<|.* to )"
     r"|.* (?:by|before) (?:\w+day|end|next|the|\d\d?(?! (?:day|week|month)))\b"
 )
 # "Draft the survey @Anna", but neither "Call @Anna" nor "Discuss it with @Anna".
@@ -210,7 +212,7 @@ class ParsedActionLine:
 
 def is_task(line: str) -> bool:
     """Whether a line has an owner or a verb that marks it as a new task."""
-    return bool(_NEW_TASK.match(line)) and not re.search(r"\bA-\d", line[:40])
+    return bool(_NEW_TASK.match(line)) and not re.match(r"(?:\S+ ){,3}A-\d", line)
 
 
 def with_owner_first(line: str) -> str:
@@ -230,6 +232,19 @@ def with_marked_deadline(task: str) -> str:
     match = dates.find(marked, DateContext(day=date(2000, 1, 1)))
     is_date = not isinstance(match.reading, InvalidDate | None)
     return marked if is_date and task.startswith(match.title) else task
+
+
+def with_meeting_day(task: str, upcoming: Sequence[Meeting]) -> str:
+    """Replace a closing "before the March meeting" with that meeting's day."""
+    for meeting in upcoming:
+        day = meeting.starts_local
+        month = f"(?:{day:%B|%b})"
+        name = f"{meeting.ref}|{month} meeting|meeting (?:of|in) {month}"
+        deadline = (
+            rf"(?i)(?<!day|eek|ays|eks) (?:by|before) (?:the |our )?(?:{name})\.?$"
+        )
+        task = re.sub(deadline, f" by {day.day} {day:%B %Y}", task)
+    return task
 
 
 def mentioned_user_ids(line: str) -> tuple[str, ...]:

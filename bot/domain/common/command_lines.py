@@ -46,6 +46,7 @@ _MONTH = rf"(?:\d\d?\w* )?(?:{'|'.join([*month_name[1:], *month_abbr[1:]])})"
 _NAMES_MEETING = re.compile(
     rf"(?i)\b(?:to|for|on) (?:the )?(?:{_MONTH} meeting|meeting (?:of|on|in) {_MONTH})"
     rf"|^(?:(?:to|for) )?{_MONTH}(?: meeting)?(?: ?:| add )"
+    r"|^(?:(?:of|for|on|the) )*\d\d?[./]\d[\d./]*(?:$| ?:| add )"
 )
 _QUESTION = re.compile(
     r"(?i)(?:what|which|who|when|where|how|is)"

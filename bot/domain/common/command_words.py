@@ -8,7 +8,10 @@ SHOW = "show, view, open, see, read, get, display, details, info"
 LIST = "list, ls, all, browse, overview"
 CHANGE = "change, edit, update, modify, correct, fix, set, rename"
 POSTPONE = "move, reschedule, postpone, extend, push, shift, delay"
-FINISH = "done, complete, completed, close, closed, finish, finished, resolve, tick off"
+FINISH = (
+    "done, complete, completed, concluded, close, closed, finish, finished, resolve, "
+    "tick off"
+)
 REMOVE = "remove, delete, del, drop, discard, archive, withdraw, cancel"
 PRODUCE = "generate, regenerate, create, build, make, produce, compile, refresh"
 IMPORT = "import, upload, attach"

@@ -178,6 +178,7 @@ class _Reader:
             self.values["join_url"] = link[1]
         self.unused.append(self._cut(_MAX_LENGTH, len(self.text)))
         self.text = EMPHASIS.sub(r"\1", self.text)
+        self.text = re.sub(r"(^|, |\b(?:the|on|for) )day (?=\d)", r"\1", self.text)
         if title := self._take(_QUOTED) or self._take(_ABOUT):
             self._set_title(title[1])
         if people := self._take(_PEOPLE):

@@ -261,7 +261,9 @@ def interpret(
         author=work.caller.person.user_id,
     )
     meetings = meeting_rows.all_meetings(work.session, work.sig.id)
-    parsed = dates.find(line.title, _date_context(work, meetings, work.now))
+    upcoming = _meetings_after(work, meetings, work.now)
+    title = drafts.with_meeting_day(line.title, upcoming)
+    parsed = dates.find(title, _date_context(work, meetings, work.now))
     parties = work.directory()
     draft = with_meeting(work, _draft(line, parsed, parties.keys_outside_slack))
     assignees = filter(None, (draft.owner, *draft.co_owners))
@@ -322,10 +324,18 @@ def _assignee_warning(member: Member | None, today: date) -> AssigneeWarning | N
 def _date_context(
     work: UserUnitOfWork, meetings: Iterable[Meeting], moment: datetime
 ) -> DateContext:
-    """Return the caller's date and next meeting date as of ``moment``.
+    """Return the caller's date and next meeting date as of ``moment``."""
+    ahead = _meetings_after(work, meetings, moment)
+    day = today_in(moment, work.caller.person.zone or work.sig.zone)
+    return DateContext(
+        day=day, next_meeting=ahead[0].starts_local.date() if ahead else None
+    )
 
-    For a past moment, that meeting may since have started.
-    """
+
+def _meetings_after(
+    work: UserUnitOfWork, meetings: Iterable[Meeting], moment: datetime
+) -> list[Meeting]:
+    """Return the caller's later meetings in order, even any that have since started."""
     states = {MeetingStatus.SCHEDULED}
     if moment < work.now:
         states |= {MeetingStatus.IN_PROGRESS, MeetingStatus.HELD}
@@ -336,11 +346,7 @@ def _date_context(
         and meeting.starts_at > moment
         and work.caller.actor.may_attend(meeting.number)
     ]
-    first = min(ahead, key=lambda meeting: meeting.starts_at, default=None)
-    day = today_in(moment, work.caller.person.zone or work.sig.zone)
-    return DateContext(
-        day=day, next_meeting=first.starts_local.date() if first else None
-    )
+    return sorted(ahead, key=lambda meeting: meeting.starts_at)
 
 
 @query(Permission.RECORD_ACTION)

@@ -1,6 +1,6 @@
 """The grammar of commands, with the declared wordings. The lines are model-written."""
 
-from datetime import date
+from datetime import date, datetime
 
 import pytest
 
@@ -9,12 +9,27 @@ from bot.domain.actions.lists import parse_filter
 from bot.features.registry import DECLARED_COMMANDS, HELP, INTENTS
 from bot.intents.catalogue import Catalogue
 from bot.intents.context import Context
+from bot.intents.recognition import recognise
 from bot.intents.subjects import recognise_about
 from bot.slack.listeners import SlashCommand
 
+from support.meetings.factories_meetings import make_meeting
 from support.paths import DATA
 
 LONG = "pairs start-ups with nurses for six weeks. " * 10
+
+CONTEXT = Context(
+    today=date(2027, 1, 7),
+    upcoming=[
+        make_meeting(datetime(2027, month, day, 10), number=month)  # noqa: DTZ001 - wall time
+        for month, day in ((1, 12), (2, 9), (3, 9))
+    ],
+    due_dates={"A-1": date(2027, 1, 20), "A-2": date(2027, 1, 25)},
+    own_actions={"A-1": "send the survey to the members", "A-2": "book the venue"},
+    managed_actions={"A-3": "update the website"},
+    similar_titles=lambda _: {"P-1": "Hospital testbed", "P-2": "Home care sensors"},
+    names=lambda: {"U1": "Anna Tamm", "U2": "Luca Rossi", "U3": "Clara Meyer"},
+)
 
 
 def read(typed):
@@ -41,11 +56,12 @@ def cases(reading):
 
 
 def read_sentence(typed):
-    assert read(typed).subcommand is None
-    command, _, text = typed.partition(" ")
     names = {name: {"", "new", *HELP.subcommands(name)} for name in HELP.commands}
-    context = Context(today=date(2027, 1, 7))
-    return recognise_about(command, text, Catalogue(INTENTS, names), context)
+    catalogue = Catalogue(INTENTS, names)
+    if not typed.startswith("/"):
+        return recognise(typed, catalogue, CONTEXT)
+    command, _, text = typed.partition(" ")
+    return recognise_about(command, text, catalogue, CONTEXT)
 
 
 @pytest.mark.parametrize(("typed", "expected"), cases("runs"))
@@ -67,6 +83,7 @@ def test_line_is_answered_as_plain_words(typed, expected):
 
 @pytest.mark.parametrize(("typed", "expected"), cases("means"))
 def test_sentence_is_understood(typed, expected):
+    assert not typed.startswith("/") or read(typed).subcommand is None
     recognition = read_sentence(typed)
 
     assert recognition.is_sure
@@ -130,3 +147,23 @@ def test_sentence_keeps_to_its_subject(typed):
 )
 def test_title_of_a_practice_is_no_request(title):
     assert not read_sentence(f"/practice {title}").choices
+
+
+@pytest.mark.parametrize(
+    "task",
+    [
+        "Close the survey by Friday",
+        "Analyse the survey results",
+        "Luca to cancel the venue",
+        "Clara books the venue, DL end of week 4",
+        "show the website to the board",
+        "list the partners",
+        "pay the venue",
+        "survey report 3 March",
+        "open a bank account",
+        "remove old logos from the website",
+        "send the slides from A-1 to the board",
+    ],
+)
+def test_new_task_is_no_request(task):
+    assert not read_sentence(f"/action {task}").choices

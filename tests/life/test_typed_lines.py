@@ -1,0 +1,55 @@
+"""Lines that need the group's records, or a second reading, to be understood."""
+
+import pytest
+
+from life.rules import membership
+
+pytestmark = pytest.mark.extended
+
+
+@pytest.fixture
+def group(new_group):
+    with new_group() as group:
+        membership.found_group(group)
+        chair = group.chair
+        chair.type("/meeting schedule 9 February at 10:00").submit()
+        chair.type("/action I will book the venue by Friday").press("Save.*")
+        yield group
+
+
+def test_failed_command_is_reread_unless_its_error_says_more(group):
+    cases = {
+        "/action done with the venue": "Mark A-1 (“book the venue”) as done?",
+        "/action due A-1 to day 29": "Change the due date of A-1 to 29 November",
+        "/action due A-1 whenever": "I don't recognise “whenever”",
+        "/action list per person": "as a filter",
+        "/meeting cancel M-9": "M-9",
+        "/meeting cancel M-1 and M-2": "I haven't used “and M-2”",
+        "/meeting template": "template",
+    }
+    for typed, reply in cases.items():
+        assert reply in group.chair.type(typed).last.reply, typed
+    assert "Only the chair" in group.member.type("/meeting cancel M-1").last.reply
+
+
+def test_line_about_an_action_can_still_be_a_new_one(group):
+    chair = group.chair.type("/action venue is booked").press("New action")
+    member = group.member.type("/action scrap the venue")
+
+    assert "venue is booked" in chair.last.reply
+    assert "scrap the venue" in member.last.reply
+
+
+def test_owner_and_deadline_are_read_in_other_words(group):
+    chair = group.chair
+    cases = {
+        "print it before the February meeting": "Tuesday 9 February",
+        "print it two weeks before M-1": "no due date",
+        "send the list until 31 January": "by 31 January",
+        "send our latest March report": "send our latest March report",
+        "book the room until 31 January": "book the room until",
+        f"Draft the foreword, {chair.name}, by Friday": f"<@{chair.account}>",
+        f"Invite {group.editor.name}, {chair.name}": "unassigned",
+    }
+    for task, reply in cases.items():
+        assert reply in chair.type(f"/action {task}").last.reply, task
