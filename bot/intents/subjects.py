@@ -131,7 +131,7 @@ def _about_actions(text: str, own: Catalogue, context: Context) -> Recognition:
         titled = (each.with_title(named) if named else each for each in choices[:2])
         return Recognition(found.intent, [*titled, new])
     # Showing something offers no way back to a new action, so it must be clear.
-    others = [word for word in content_words(line) if word in line.split()]
+    others = [word for word in content_words(line) if word in line.split()[1:]]
     is_clear = is_question(text) or (_COMMAND.match(text) and not others)
     return found if is_clear and found.intent != "/action …" else Recognition(UNCLEAR)
 

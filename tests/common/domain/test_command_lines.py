@@ -26,7 +26,10 @@ CONTEXT = Context(
     ],
     due_dates={"A-1": date(2027, 1, 20), "A-2": date(2027, 1, 25)},
     own_actions={"A-1": "send the survey to the members", "A-2": "book the venue"},
-    managed_actions={"A-3": "update the website"},
+    managed_actions={
+        "A-1": "send the survey to the members",
+        "A-3": "update the website",
+    },
     similar_titles=lambda _: {"P-1": "Hospital testbed", "P-2": "Home care sensors"},
     names=lambda: {"U1": "Anna Tamm", "U2": "Luca Rossi", "U3": "Clara Meyer"},
 )
