@@ -55,6 +55,10 @@ _SEARCHES = {
 }
 # If the title turns out to be no action's, the user picks one from their list.
 _STAND_INS = {"/action done …": "/action mine"}
+_WITHOUT_TEXT = {
+    "/sig networks contact": "/sig networks",
+    "/meeting agenda …": "/meeting agenda",
+}
 _REPLIES = {
     "yes": "Confirm that you're attending",
     "no": "Reply that you're not attending",
@@ -291,6 +295,11 @@ def _free_text(intent: Intent, line: str) -> str:
 
 def _whole_topic(line: str, text: str) -> str:
     """Return all that is put on the agenda, if the tagger found only part of it."""
+    english = slots.in_english(text)
+    if text in {"of", "for"} or any(
+        day[0] == english for day in slots.find_dates(english)
+    ):
+        return ""  # it names the meeting
     match = AGENDA_TOPIC.search(line)
     topic = match[1].removeprefix("the ") if match else ""
     is_whole = text in topic and not slots.find_duration(slots.in_english(topic))
@@ -336,8 +345,8 @@ def _narrow_intent(intent: Intent, values: Slots) -> str:
         return "/meeting list"  # never offer to cancel a meeting that was not named
     if "{section}" in intent.line and not values["section"]:
         return "/whitepaper outline"
-    is_nameless = name == "/sig networks contact" and not values["text"]
-    return "/sig networks" if is_nameless else _STAND_INS.get(name, name)
+    name = name if values.get("text") else _WITHOUT_TEXT.get(name, name)
+    return _STAND_INS.get(name, name)
 
 
 def _narrow_list(name: str, values: Slots) -> str:

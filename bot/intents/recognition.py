@@ -49,6 +49,7 @@ _SALUTATION = re.compile(
     r" (?=\S+ \S+ \S)",
     re.IGNORECASE,
 )
+_THANKS = re.compile(r"(?i)(?<=\?) (?:many )?thank(?:s| you)(?: \w+){,2}\W*$")
 # "Don't cancel it" has all the words of a request to cancel.
 _NEGATED = re.compile(
     r"\b(?:don.?t|not|never|no|non|nie|niet|nicht|ne|n)\W(?:(?:to|want to|pas) )?"
@@ -62,7 +63,7 @@ _NOT_SUBMITTED = re.compile(
     r"(?: (?:a|any\w*|their|good|best|practices?|yet))*\W*"
 )
 _REMIND = re.compile(
-    r"(?i:(?:can you |could you )?(?:please )?(?:remind|chase|nudge)) "
+    r"(?i:(?:can you |could you )?(?:please )?(?:remind|chase|nudge)(?: to)?) "
     r"(?!.*\b(?:meeting|M-\d+|reply|to)\b)"
     r"((?:[A-Z]|<@|.*\b(?:overdue|late|actions?)\b)[^?]*)\??"
 )
@@ -194,7 +195,7 @@ def recognise(
         if command not in catalogue.commands:
             return Recognition(UNCLEAR)
         catalogue = catalogue._replace(commands={command: catalogue.commands[command]})
-    line = _SALUTATION.sub("", line)
+    line = _THANKS.sub("", _SALUTATION.sub("", line))
     if context and (chased := _chased(line, context.managed_actions)):
         # The command asks before it sends anything.
         invocation = Invocation("/action", f"remind {chased}")
@@ -559,7 +560,8 @@ def _choice(
     name: str, line: str, catalogue: Catalogue, context: Context | None
 ) -> Choice:
     # The last full stop of "6.1." is part of the date.
-    line = line if re.search(r"\b\d\d?\.\d\d?\.$", line) else line.rstrip(" .!?")
+    line = line.rstrip(" !?")
+    line = line if re.search(r"\b\d\d?\. ?\d\d?\.$", line) else line.rstrip(" .!?")
     narrowed, slots = read_slots(catalogue.intents[name], line, context)
     intent = catalogue.intents[narrowed]
     command, _, arguments = fill(intent.line, slots).partition(" ")

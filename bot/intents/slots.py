@@ -103,6 +103,7 @@ _REWRITES = tuple(
         (r"\b(?:noon|midday)\b", "12:00"),
         (r"\bhalf past (\d\d?)\b(?! (?:day|week|month))", r"at \1.30"),
         (r"(?<![\d./-])(\d\d?) ?- ?(\d\d?) ?(?:h|uhr)\b", r"\1:00-\2:00"),
+        (r"\b(\d\d?\.) (\d\d?\.)(?: (20\d\d))?(?!\d)", r"\1\2\3"),
         # Nobody meets at 12.01.
         (r"(?<![\d.])(\d\d?\.(?:0[1-46-9]|1[12]))\b(?!\.)", r"\1."),
         (r"\b1h30\b", "90 minute"),

@@ -79,7 +79,11 @@ def recognise_about(
     is_stray = subject != command and not re.search(_EVIDENCE.get(subject, ""), text)
     if command == "/sig" or not (general.intent == UNCLEAR or is_stray):
         return general
-    return _within(command, text, own, context)
+    found = _within(command, text, own, context)
+    # Asking about one harmless reading would only cost a press.
+    if len(found.choices) == 1 and not found.choices[0].invocation.asks_first:
+        return found._replace(intent=found.choices[0].invocation.line)
+    return found
 
 
 def is_other_reading(invocation: Invocation, failed: str) -> bool:

@@ -208,6 +208,9 @@ def _buttons(proposal: ActionProposal, *, source: str, group: int) -> list[Block
                 strict=False,
             )
         ]
+    elif proposal.author and not (changed.owner or changed.cluster or is_open):
+        mine = replace(changed, owner=proposal.author)
+        saves.append(button("Assign to me", SAVES_FOR[0], mine))
     change = button("Edit", CHANGE, changed, words=phrase)
     return row(*saves, change, button("Discard", DISCARD, undated))
 

@@ -53,3 +53,9 @@ def test_owner_and_deadline_are_read_in_other_words(group):
     }
     for task, reply in cases.items():
         assert reply in chair.type(f"/action {task}").last.reply, task
+
+
+def test_unassigned_action_is_taken_in_one_press(group):
+    member = group.member.type("/action call the lab by Friday").press("Assign to me")
+
+    assert "call the lab" in member.type("/action mine").last.reply

@@ -45,7 +45,8 @@ _NAME = re.compile(rf"{_AND}@(\S*[^\s:,;.])", re.IGNORECASE)
 _FOR = re.compile(r"for\s+(?=\S)", re.IGNORECASE)
 # Separators allowed between the owner and the task.
 _SEPARATOR = re.compile(
-    r"[\s:,;]*(?:[-\u2013\u2014]\s+)?(?:to\s+(?=\S))?", re.IGNORECASE
+    r"[\s:,;]*(?:[-\u2013\u2014]\s+)?(?:(?:to|(?-i:will)(?! not))\s+(?=\S))?",
+    re.IGNORECASE,
 )
 _TASK_VERB = (
     r"(?:add|arrange|ask|book|bring|call|check|circulate|collect|comment|complete|confirm"
@@ -74,7 +75,8 @@ _DELIVERED_FOR = re.compile(
 )
 _DELIVERED_UNTIL = re.compile(
     rf"(?i)^(?!.*\b(?:not|books?|open|keep|hold|extend|postpone|by|due|every)\b)"
-    rf"(.{{,60}}\b{_TASK_VERB}.{{,200}}?),? (?:until|till|(?<!the )latest|DL) (?=\S)"
+    rf"(.{{,60}}\b{_TASK_VERB}.{{,200}}?),? "
+    r"(?:until|till|(?<!the )latest|DL|(?<=, )term) (?=\S)"
 )
 _MYSELF = re.compile(
     r"(?:for )?(?:me(?::| to)|I(?:['\u2019]ll| will| must| should| (?:have|need) to"
@@ -180,6 +182,7 @@ class ActionProposal:
     unknown: str = ""
     is_sure: bool = True
     keys: Mapping[int, str] = field(default_factory=dict)
+    author: str | None = None
     ambiguous: OwnerMatch | None = None
 
 

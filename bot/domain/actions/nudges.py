@@ -12,8 +12,8 @@ from bot.domain.group.members import Member
 
 _REFERENCE = re.compile(r"(?i)^#?\d|\bA-?\d")
 _SUBJECT = re.compile(
-    r"(?is)(?:^|\s)(?:about|re|regarding|on|(?:of|for) (?:his|her|the|their))\b(.*)"
-    r"|\b(?:of|for) $"
+    r"(?is)(?:^|\s)(?:about|re|regarding|on|(?:of|for) (?:his|her|the|their)"
+    r"|(?<=\w )(?<!all )the(?! (?:owner|late|over|open|member)))\b(.*)|\b(?:of|for) $"
 )
 _FILLERS = re.compile(
     r"(?i)(?<!\S)(?:every(?:one|body)|all|overdue|late|open|the|owners?|actions?"

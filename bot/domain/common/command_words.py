@@ -21,7 +21,7 @@ REMIND = "remind, nudge, ping, chase"
 
 # Patterns for the text after the command words.
 END = r"[.!?]*$"
-BY_PERIOD = r"(?:by |for |of )?(?!next )\w+ (?:day|week|month)s?$"
+BY_PERIOD = r"(?:by |for |of |with )?(?!next )\w+ (?:day|week|month)s?$"
 # Without punctuation, "Finish 1 slide" is a task.
 COMMENT = r"$|[.,:;(!\u2013\u2014-]|<?http|thank|sent\b|(?:[\d ,&]|and|to|A-)+$"
 

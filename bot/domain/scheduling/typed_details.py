@@ -34,7 +34,7 @@ _HOUR = r"(?:[01]?\d|2[0-3])"
 _SUFFIX = r" ?(?:[ap]\.?m\b\.?|h\b|uhr\b)"
 _CLOCK = rf"{_HOUR}(?:[:.h][0-5]\d)?(?:{_SUFFIX})?"
 _CLEAR_TIME = rf"{_HOUR}(?:[:h][0-5]\d(?:{_SUFFIX})?|(?:\.\d\d)?{_SUFFIX})"
-_TO = r" ?(?:-|\u2013|to|until) ?"
+_TO = r" ?(?:-|\u2013|to|until|till?) ?"
 # The clearest first: "10.05" and "9-12" could also be dates.
 _TIMES = (
     rf"(?:{_CLOCK}[-\u2013])?{_CLEAR_TIME}",
@@ -72,7 +72,7 @@ _INTERVALS = (
         r"(week|fortnight|month|quarter|year)s?\b"
     ),
     rf"\b({_COUNT})-(week|month)ly\b",
-    r"\bof the ()(week|month)\b",
+    r"\b(?:(?:of|in) (?:the |a )?|per )()(week|month)\b(?! \d| of)",
 )
 _UNITS = {
     "week": (Repeats.WEEKS, 1),
@@ -250,7 +250,9 @@ class _Reader:
             repeats = Repeats.LAST_WEEKDAY if nth < 0 else Repeats.WEEKDAY
             self.values["repeats"] = repeats.value
         tomorrow = self.today + timedelta(days=1)
-        first = self._take_limit("(?:starting|from)(?: in| on| from)?")
+        first = self._take_limit(
+            "(?:starting|beginning|as of|(?:as )?from)(?: in| on| from)?"
+        )
         day = max(first.first, tomorrow) if first else self.take_day(None) or tomorrow
         weekday = tokenise(rule[2])[0].value
         # "Every second Friday" is fortnightly if it starts on another Friday.
@@ -264,6 +266,7 @@ class _Reader:
         return day
 
     def _take_interval(self) -> None:
+        self.text = re.sub(r"\b(?:every|each) 1[45] days", "every 2 weeks", self.text)
         adverbs = rf"\b({'|'.join(_ADVERBS)})\b"
         if adverb := re.search(adverbs, self.text.lower().replace("bi-", "bi")):
             repeats, every = _ADVERBS[adverb[1]]

@@ -285,6 +285,7 @@ def interpret(
         is_sure=parsed.is_sure,
         keys=parties.keys_outside_slack,
         ambiguous=line.ambiguous,
+        author=work.caller.person.user_id,
     )
 
 

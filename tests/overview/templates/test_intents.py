@@ -258,7 +258,7 @@ def outcome(text):
         ),
         (
             "move M-5 to 14 January from 10:00 to 12:00",
-            "/meeting move M-5 to 14 January 2027 10:00",
+            "/meeting move M-5 to 14 January 2027 10:00 to 12:00",
         ),
         (
             "schedule a meeting on 9 March at 1430",
