@@ -5,8 +5,10 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from functools import partial
+from io import BytesIO
 from pathlib import Path
 from typing import Any
+from zipfile import ZipFile
 
 import typer
 
@@ -14,7 +16,7 @@ from bot.cli.demo_group import CHANNEL, ZONE
 from bot.domain.common.clock import Clock
 from bot.domain.common.errors import ConvenorError
 from bot.domain.meetings.reminders import working_day_before
-from bot.playground.models import SlackMessage
+from bot.playground.models import SlackFile, SlackMessage
 from bot.playground.page.context import RenderContext, zone_named
 from bot.playground.page.text import mrkdwn, text_content
 from bot.playground.people import SimulatedUser
@@ -273,7 +275,25 @@ def save_draft(
     (text,) = (path.read_text("utf-8") for path in paths if path.suffix == ".md")
     for passage in passages:
         expect(passage in text, f"“{passage}” in the paper")
+    if "![" in text:
+        _save_pictures(stage, chair, message, directory)
     return paths
+
+
+def _save_pictures(
+    stage: DemoStage, chair: SimulatedUser, draft: SlackMessage, directory: Path
+) -> None:
+    """Save the pictures that the Markdown links to; they follow in its thread."""
+
+    def attachments() -> list[SlackFile]:
+        replies = (m for m in chair.messages(CHANNEL) if m.thread_ts == draft.ts)
+        return [file for reply in replies for file in reply.files]
+
+    for file in stage.slack.wait_until(attachments, _DRAFT_SECONDS):
+        if file.name.endswith(".zip"):
+            ZipFile(BytesIO(chair.download(file))).extractall(directory)
+        elif file.name.endswith((".png", ".jpg")):
+            (directory / file.name).write_bytes(chair.download(file))
 
 
 def _latest_draft(chair: SimulatedUser) -> SlackMessage | None:

@@ -3,6 +3,7 @@
 import contextlib
 import io
 import os
+import re
 from concurrent.futures import ThreadPoolExecutor, wait
 from datetime import UTC, datetime
 
@@ -88,3 +89,15 @@ def test_demo_outwaits_a_slow_writer(new_demo_folder, monkeypatch):
 
     assert not finished
     assert waiting.exception() is None
+
+
+@pytest.mark.usefixtures("output")
+def test_every_markdown_file_has_its_pictures_beside_it(folder):
+    pictures = [
+        path.with_name(name)
+        for path in folder.rglob("*.md")
+        for name in re.findall(r"\]\(([\w-]+\.(?:png|jpg))\)", path.read_text("utf-8"))
+    ]
+
+    assert folder / "after-the-story" / "map.png" in pictures
+    assert [path for path in pictures if not path.exists()] == []
