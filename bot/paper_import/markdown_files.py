@@ -4,15 +4,18 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import asdict, dataclass, replace
 
-from bot.domain.common.comparing.diff import equal_ranges
 from bot.domain.whitepaper.markup import syntax
-from bot.domain.whitepaper.markup.markers import EditedDraft, Region, import_error
+from bot.domain.whitepaper.markup.markers import (
+    EditedDraft,
+    Region,
+    import_error,
+    parse_draft,
+)
 from bot.domain.whitepaper.paper_import.reimport import UNPLACED_MARK, Loss, LossKind
+from bot.paper_import.formatting import without_reformatting
 from bot.paper_import.outline import Block, Outline, edited_blocks
 from templates.whitepaper.documents.pages import FrontMatter, read_front_matter
 
-_SPACE_AT_END = re.compile(r"[ \t]$", re.MULTILINE)
-_BLANK = re.compile(r"\n(?:[ \t]*\n)+")
 _CODE_OR_STRUCK = re.compile(
     r"(?P<code>(?P<ticks>`+|~{3,}).*?(?P=ticks))"
     r"|(?P<before> ?)(?<!\\)(?P<struck>~~(?![\s~])(?:(?!~~|\n\n).)+(?<![\s\\])~~)"
@@ -34,27 +37,13 @@ class MarkdownFile:
     unplaced: str
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class _EditorQuirks:
-    """Side effects that the user's text editor had on every line."""
-
-    strips: bool
-    wraps: bool
-
-    def undo(self, before: str, after: str) -> str:
-        """Return an edited text without these side effects.
-
-        Two trailing spaces are a line break in Markdown, so they matter.
-        """
-        if self.wraps and _words(before) == _words(after):
-            return before
-        if not self.strips:
-            return after
-        old = before.split("\n")
-        new = after.split("\n")
-        for same in equal_ranges([line.rstrip() for line in old], new):
-            new[same.new_start : same.new_end] = old[same.start : same.end]
-        return "\n".join(new)
+def formatted_like(draft: str, incoming: EditedDraft) -> EditedDraft:
+    """Return a parsed file without what a formatter did to it."""
+    regions = ["", *(f"{region.with_markers}\n" for region in incoming.bodies)]
+    pieces = zip(regions, incoming.texts, strict=True)
+    text = "".join(region + after.text for region, after in pieces)
+    restored = without_reformatting(text, draft)
+    return incoming if restored == text else parse_draft(restored.encode())
 
 
 def read_markdown(incoming: EditedDraft, base: Outline) -> MarkdownFile:
@@ -74,23 +63,12 @@ def read_markdown(incoming: EditedDraft, base: Outline) -> MarkdownFile:
         text._replace(text=_without_struck(text.text, draft))
         for text in (*texts, last._replace(text=main))
     ]
-    incoming = replace(incoming, texts=tuple(texts))
-    quirks = _detect_quirks(old, edited_blocks(incoming))
-    bodies = []
-    for region in incoming.bodies:
-        before = regions[region.key].body if region.key in regions else ""
-        body = _without_struck(quirks.undo(before, region.body), draft)
-        bodies.append(replace(region, body=body))
-    blocks = edited_blocks(replace(incoming, bodies=tuple(bodies)))
-    # Automatic text that was only wrapped differently has not been edited.
-    fixed = {tuple(block.text.split()): block.text for block in old if not block.region}
-    if quirks.strips or quirks.wraps:
-        blocks = [
-            block if block.region else _unwrapped(block, fixed, quirks, old)
-            for block in blocks
-        ]
+    bodies = tuple(
+        replace(region, body=_without_struck(region.body, draft))
+        for region in incoming.bodies
+    )
     return MarkdownFile(
-        blocks=blocks,
+        blocks=edited_blocks(replace(incoming, texts=tuple(texts), bodies=bodies)),
         regions={region.key: region for region in bodies},
         unplaced=unplaced.strip(),
     )
@@ -106,21 +84,6 @@ def front_matter_edits(incoming: EditedDraft, draft: str) -> Iterator[Loss]:
             yield Loss(LossKind.METADATA, str(value))
 
 
-def _unwrapped(
-    block: Block,
-    fixed: dict[tuple[str, ...], str],
-    quirks: _EditorQuirks,
-    old: Sequence[Block],
-) -> Block:
-    if original := fixed.get(tuple(block.text.split())):
-        return replace(block, text=original)
-    lines = set(block.text.split("\n"))
-    for other in old if quirks.strips and len(lines) > 1 else ():
-        if any(line.rstrip() in lines for line in other.text.split("\n")):
-            return replace(block, text=quirks.undo(other.text, block.text))
-    return block
-
-
 def _unknown_regions(
     incoming: EditedDraft, base: Outline, regions: dict[str, Region]
 ) -> Iterator[str]:
@@ -130,30 +93,6 @@ def _unknown_regions(
     for body in incoming.bodies:
         if body.key not in regions:
             yield f"Line {body.line}: the paper has no section {body.key}."
-
-
-def _detect_quirks(old: Sequence[Block], new: Sequence[Block]) -> _EditorQuirks:
-    """Infer the text editor's side effects from the automatic text."""
-    had_spaces = any(_SPACE_AT_END.search(block.text) for block in old)
-    has_spaces = any(_SPACE_AT_END.search(block.text) for block in new)
-    lines = {
-        tuple(block.text.split()): block.text.count("\n")
-        for block in old
-        if not block.region
-    }
-    return _EditorQuirks(
-        strips=had_spaces and not has_spaces,
-        wraps=any(
-            lines.get(tuple(block.text.split())) not in {None, block.text.count("\n")}
-            for block in new
-            if not block.region
-        ),
-    )
-
-
-def _words(text: str) -> list[list[str]]:
-    """Return the words of each paragraph, to compare regardless of line wrapping."""
-    return [block.split() for block in _BLANK.split(text.strip())]
 
 
 def _without_struck(text: str, draft: str) -> str:

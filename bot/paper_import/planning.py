@@ -19,6 +19,7 @@ from bot.paper_import import sections as section_texts
 from bot.paper_import.ancestors import Ancestor, ImportedVersion, with_version
 from bot.paper_import.footnotes import with_notes_in_brackets
 from bot.paper_import.markdown_files import (
+    formatted_like,
     front_matter_edits,
     read_markdown,
 )
@@ -79,7 +80,7 @@ def plan_draft(
     )
     for version in earlier:
         draft = _plan(
-            version.file,
+            formatted_like(edition.markdown, version.file),
             ancestor,
             version.without_additions(snapshot),
             is_exact=is_exact,
@@ -94,7 +95,7 @@ def plan_draft(
             purposes=purposes,
         )
     draft = _plan(
-        incoming,
+        formatted_like(edition.markdown, incoming),
         ancestor,
         snapshot,
         is_exact=is_exact,

@@ -9,14 +9,17 @@ from itertools import pairwise
 from bot.domain.common.comparing.diff import pair_paragraphs
 from bot.domain.common.text import digest
 from bot.domain.whitepaper.editions import SNAPSHOT_DIGITS
-from bot.domain.whitepaper.markup import syntax
-from bot.domain.whitepaper.markup.gfm import without_contents
+from bot.domain.whitepaper.markup import bookkeeping, syntax
+from bot.domain.whitepaper.markup.gfm import to_gfm, without_contents
 from bot.domain.whitepaper.markup.markers import (
     FRONT_MATTER,
     Region,
+    decode_draft,
+    decode_text,
     short_sha,
     split_regions,
 )
+from bot.paper_import.formatting import without_reformatting
 from bot.paper_import.matching import match_parts
 from bot.paper_import.outline import (
     Block,
@@ -76,19 +79,34 @@ def find_source_draft(text: str, drafts: Iterable[str]) -> str | None:
     return best
 
 
+def as_exported(data: bytes, draft: str) -> str:
+    """Decode a Markdown file of ``draft`` as if no formatter had touched it."""
+    text = decode_text(data)
+    _, comment = bookkeeping.split_comment(text)
+    if comment:  # it finds blocks by their checksums, so they are restored first
+        return decode_draft(without_reformatting(text, to_gfm(draft)).encode())
+    text = decode_draft(data)
+    front = FRONT_MATTER.match(draft)
+    if front and not FRONT_MATTER.match(text.lstrip("\n")):
+        text = f"{front[0]}\n{text}"
+    return without_reformatting(text, draft)
+
+
 def with_front_matter(text: str, draft: str) -> str:
     """Return a text that has lost its markers as an edited copy of ``draft``.
 
     Another program has written it, so automatic text counts as unchanged if its letters
-    are, and people's text if its words are.
+    are, and people's text if it renders the same.
     """
     old = [block for part in outline_of(draft).parts for block in part.all_blocks]
     fixed = {_key(b): b.text for b in old if b.letters and not b.region}
-    written = {_words(block): block.text for block in old if block.region}
-    texts = []
-    for block in markdown_blocks(without_contents(text)):
-        original = written.get(_words(block))
-        texts.append(original or fixed.get(_key(block), block.text))
+    written = {block.text for block in old if block.region}
+    text = without_reformatting(text, to_gfm(draft))
+    text = without_reformatting(without_contents(text), draft)
+    texts = [
+        block.text if block.text in written else fixed.get(_key(block), block.text)
+        for block in markdown_blocks(text)
+    ]
     front = FRONT_MATTER.match(draft)
     return "\n\n".join([front[0].rstrip() if front else "", *texts]) + "\n"
 
@@ -164,11 +182,6 @@ def _all_blocks(draft: str) -> Iterator[str]:
 def _blocks(text: str) -> list[str]:
     blocks = _BLANK.split(FRONT_MATTER.sub("", text, count=1))
     return [block.strip("\n") for block in blocks if block.strip()]
-
-
-def _words(block: Block) -> tuple[str, ...]:
-    """Return a block's words, however its signs are escaped."""
-    return tuple(html.unescape(block.text).replace("\\", "").split())
 
 
 def _key(block: Block) -> tuple[int, bool, str]:

@@ -16,6 +16,7 @@ from bot.paper_import.footnotes import footnotes_where_cited, without_orphaned_n
 from bot.paper_import.moves import SectionVersions, merge_sections
 from bot.paper_import.outline import Block, Part, markdown_blocks
 from bot.paper_import.overviews import is_overview
+from templates.whitepaper.documents.layout import without_placeholders
 
 _ITALIC = re.compile(r"\*[^\s*].*\*", re.DOTALL)
 _EMPHASIS = re.compile(r"(?<![\\*])\*(?!\*)")
@@ -110,7 +111,7 @@ def divide(
             text = block.text
             for prompt in prompts if not block.region else ():
                 text = without_prompt(text, prompt)
-            if text:
+            if text := without_placeholders(text):
                 divided.written.append(replace(block, text=text))
     return divided
 

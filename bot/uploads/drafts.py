@@ -1,5 +1,7 @@
 """Tells a group's own drafts from the other files that people share in its channel."""
 
+import re
+
 from bot import sandbox
 from bot.documents.archive import is_office_file
 from bot.domain.common.errors import ImportRejectedError
@@ -14,6 +16,7 @@ from bot.paper_import.word.bookmarks import snapshots_of
 from bot.services.whitepaper.paper_import import bases as import_bases
 from storage.common.database import Database
 
+_BEGIN_MARKER = re.compile(r"<!-- sig:begin .*-->")
 _SUFFIXES = (".docx", ".md", ".markdown")
 
 
@@ -38,6 +41,20 @@ def is_draft(db: Database, sig_id: int, data: bytes) -> bool:
         return False
 
 
+def find_exported(db: Database, sig_id: int, text: str) -> str | None:
+    """Return the stored draft that a Markdown file with markers was made from."""
+    if "snapshot" in metadata_of(text):
+        return import_bases.named_draft(db, sig_id, text)
+    # Pandoc drops the front matter, but keeps the markers.
+    markers = _BEGIN_MARKER.findall(text)
+    drafts = [
+        draft
+        for draft in import_bases.recent_drafts(db, sig_id)
+        if all(marker in draft for marker in markers)
+    ]
+    return sandbox.run(recognition.find_source_draft, text, drafts)
+
+
 def _has_base(db: Database, sig_id: int, data: bytes) -> bool:
     """Whether the base of a Markdown draft is stored, or can be rebuilt."""
     try:
@@ -45,6 +62,8 @@ def _has_base(db: Database, sig_id: int, data: bytes) -> bool:
     except ImportRejectedError:  # its sender should learn what is wrong with it
         snapshot = metadata_of(decode_draft(data)).get("snapshot")
         return bool(snapshot and import_bases.exported_drafts(db, sig_id, [snapshot]))
+    if not incoming.snapshot and find_exported(db, sig_id, decode_draft(data)):
+        return True
     if rebuilt := import_bases.rebuild_data(db, sig_id, incoming):
         _, bodies = rebuilt
         return any(bodies.values())  # empty sections are the same in every group

@@ -30,6 +30,7 @@ from bot.paper_import.word.bookmarks import snapshots_of
 from bot.services.practices import images as image_service
 from bot.services.whitepaper import editions as edition_service
 from bot.services.whitepaper.paper_import import bases as import_bases
+from bot.uploads.drafts import find_exported
 from storage.common.database import Database
 from templates.whitepaper.documents import drafts as paper_drafts
 from templates.whitepaper.documents.customising.template_sources import (
@@ -95,7 +96,10 @@ def read_upload(
         return _read_word_draft(db, sig_id, data, exported, name=name, names=names())
     if not is_word and looks_like_a_draft(text := decode_draft(data).encode()):
         rebuild_base(db, sig_id, text, custom)
-        return _read_markdown_draft(db, sig_id, text.decode(), name=name)
+        marked = text.decode()
+        if source_draft := find_exported(db, sig_id, marked):
+            marked = sandbox.run(recognition.as_exported, data, source_draft)
+        return _read_markdown_draft(db, sig_id, marked, name=name)
     if is_word:
         source = sandbox.run(manuscript.from_word, data)
     else:

@@ -20,6 +20,7 @@ from bot.domain.common.rich_text.signs import keep_signs_in_words
 from bot.domain.whitepaper.markup import syntax
 from bot.domain.whitepaper.markup.pasted_text import as_markdown
 from templates.common.text import slug
+from templates.whitepaper.documents.layout import without_placeholders
 
 # Deeper nesting can only come from a faulty tool.
 _MAX_DEPTH = 60
@@ -73,6 +74,7 @@ def render(
         notes[match["label"]] = _INDENT.sub("", match["text"])
         return ""
 
+    text = without_placeholders(text)
     section = _SectionRenderer(prefix, pictures, notes, level)
     try:
         return section.render(

@@ -31,6 +31,18 @@ _HINTS = {
     "analysis": "what the practices have in common, and what conclusions can be drawn",
     "outlook": "what the group will work on next",
 }
+_PLACEHOLDER = re.compile(
+    (
+        r"([*_]?)To be written(?:(?: by [^:*]{1,100}?)?, due \d+ \w+ \d+)?"
+        rf"(?:: (?:{'|'.join(_HINTS.values())}))?"
+        r"\. Left out of the PDF while it is empty\.\1\s*"
+    ).replace(" ", r"\s+")
+)
+
+
+def without_placeholders(text: str) -> str:
+    """Remove the prompts of unwritten sections from people's text."""
+    return _PLACEHOLDER.sub("", text) if "PDF" in text else text
 
 
 def anchor(key: str, kind: str) -> Markdown:

@@ -23,6 +23,7 @@ from bot.domain.common.pasting.wrapped_links import unwrap_links
 from bot.domain.common.text import digest
 from bot.domain.whitepaper.markup import bookkeeping
 from bot.domain.whitepaper.markup.gfm import from_gfm
+from bot.domain.whitepaper.markup.repairs import repair_markers
 from bot.domain.whitepaper.models import Section
 
 _SHA_DIGITS = 8
@@ -163,6 +164,15 @@ def decode_draft(data: bytes) -> str:
     Raises:
         ImportRejectedError: It is too large, or not text.
     """
+    return unwrap_links(from_gfm(decode_text(data)))
+
+
+def decode_text(data: bytes) -> str:
+    """Decode a file, leaving a draft in the dialect that it was exported in.
+
+    Raises:
+        ImportRejectedError: It is too large, or not text.
+    """
     require_size(len(data))
     try:
         text = decode_unambiguous(
@@ -174,7 +184,7 @@ def decode_draft(data: bytes) -> str:
         raise import_error(
             "It isn't a text file. Please upload a Word (.docx) or Markdown (.md) file."
         )
-    return unwrap_links(from_gfm(text))
+    return repair_markers(text) if looks_like_a_draft(text.encode()) else text
 
 
 def require_size(size: int) -> None:

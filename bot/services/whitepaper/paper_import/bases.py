@@ -112,6 +112,15 @@ def exported_drafts(db: Database, sig_id: int, snapshots: Sequence[str]) -> list
     raise import_error(_UNKNOWN_BASE)
 
 
+def named_draft(db: Database, sig_id: int, file: str) -> str | None:
+    """Return the draft that a file's front matter names, if it is stored."""
+    snapshot = metadata_of(file)["snapshot"]
+    version = metadata_of(file).get("version", "")
+    with db.read() as session:
+        stored = _stored_base(session, sig_id, snapshot, version) if snapshot else None
+    return stored[0].markdown if stored else None
+
+
 def redacted_base(db: Database, sig_id: int, file: str) -> RedactedBase | None:
     """Return the base of a Markdown draft, if someone may have been erased since."""
     snapshot = metadata_of(file).get("snapshot")
