@@ -196,16 +196,17 @@ def _record_order(versions: Versions) -> Iterator[OutlineChange]:
     order = list[str]()
     details = list[str]()
     for run in filter(None, runs):
-        titles = {part.anchor.upper(): part.title for part in run}
-        in_file = [*titles]
+        by_ref = {part.anchor.upper(): part for part in run}
+        in_file = [*by_ref]
         in_base = [
             part.anchor.upper()
             for part in versions.base.of_kind(run[0].kind)
-            if part.anchor.upper() in titles
+            if part.anchor.upper() in by_ref
             and (part.kind is PartKind.RECOMMENDATION or part.group == run[0].group)
         ]
         if in_file == in_base:
             continue
+        titles = {ref: part.title for ref, part in by_ref.items()}
         before = order or _full_order(versions)
         in_file = [ref for ref in in_file if ref in before]
         after = merge_order(in_base, before, in_file)

@@ -2,7 +2,6 @@
 
 import re
 import unicodedata
-from collections.abc import Iterator
 from dataclasses import dataclass
 from functools import cache
 from itertools import pairwise
@@ -79,24 +78,23 @@ def sources(text: str) -> list[Source]:
     """Split a text into its blocks; a whole list is one, and so is each footnote."""
     blocks = []
     done = 0
-    for chunk in _CHUNK.finditer(text):
-        for block in _split(chunk[0]):
-            start = text.index(block, done)
-            blocks.append(Source(text[done:start], block))
-            done = start + len(block)
+    for match in _CHUNK.finditer(text):
+        chunk = match[0]
+        for piece in _split(chunk) if "\n" in chunk else [chunk]:
+            if block := piece.rstrip(" \t\n"):
+                start = text.index(block, done)
+                blocks.append(Source(text[done:start], block))
+                done = start + len(block)
     return blocks
 
 
-def _split(chunk: str) -> Iterator[str]:
+def _split(chunk: str) -> list[str]:
     lines = chunk.split("\n")
-    starts = {0, len(lines)}
-    if len(lines) > 1:
-        tokens = _parser("inline").parse(chunk)
-        starts |= {token.map[0] for token in tokens if token.map and not token.level}
-        starts |= {at for at, line in enumerate(lines) if _NOTE.match(line)}
-    for start, end in pairwise(sorted(starts)):
-        if block := "\n".join(lines[start:end]).rstrip(" \t\n"):
-            yield block
+    tokens = _parser("inline").parse(chunk)
+    starts = {token.map[0] for token in tokens if token.map and not token.level}
+    starts |= {at for at, line in enumerate(lines) if _NOTE.match(line)}
+    bounds = sorted({0, *starts, len(lines)})
+    return ["\n".join(lines[start:end]) for start, end in pairwise(bounds)]
 
 
 @cache
