@@ -81,7 +81,7 @@ _COMMANDS = (
             IntentSpec(
                 Effect.CHANGES,
                 "Change someone's role or cluster",
-                arguments="[{person}]",
+                arguments="[{person}][ {role}]",
             ),
         ),
     ),

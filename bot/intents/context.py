@@ -221,8 +221,11 @@ def _read_slots(
 def _person_slots(
     intent: Intent, line: str, values: Slots, context: Context | None
 ) -> Slots:
-    """Filter a list by the member who is named; never reply on someone's behalf."""
-    if intent.name not in {"/action list", "/meeting rsvp"} or context is None:
+    """Find the member who is named; never reply on someone's behalf."""
+    if (
+        intent.name not in {"/action list", "/meeting rsvp", "/sig members change"}
+        or context is None
+    ):
         return {}
     words = re.findall(r"\w+", folding.fold(line))
     named = [
@@ -231,7 +234,7 @@ def _person_slots(
         if folding.fold(name).partition(" ")[0] in words
     ]
     person = values["person"] or ("" if named[1:] else "".join(named))
-    if intent.name == "/action list":
+    if intent.name != "/meeting rsvp":
         return {"person": person, "cluster": ""} if person else {}
     is_own = not person or {"i", "me", "my"}.intersection(words)
     return {} if is_own or values["reply"] == "substitute" else {"reply": ""}

@@ -81,9 +81,12 @@ def recognise_about(
         return general
     found = _within(command, text, own, context)
     # Asking about one harmless reading would only cost a press.
-    if len(found.choices) == 1 and not found.choices[0].invocation.asks_first:
-        return found._replace(intent=found.choices[0].invocation.line)
-    return found
+    is_harmless = len(found.choices) == 1 and not found.choices[0].invocation.asks_first
+    return (
+        found._replace(intent=found.choices[0].invocation.line)
+        if is_harmless
+        else found
+    )
 
 
 def is_other_reading(invocation: Invocation, failed: str) -> bool:

@@ -170,7 +170,9 @@ def _role_form(request: Request, user: str) -> View:
         zone=account.zone,
         version=form.entry.member.membership.version if form.entry else 0,
     )
-    return member_modals.change(state, entry=form.entry, clusters=form.clusters)
+    return member_modals.change(
+        state, entry=form.entry, clusters=form.clusters, typed=request.raw_arguments
+    )
 
 
 def _submit_role(request: Request) -> Post:

@@ -1,6 +1,6 @@
 """Builds the paper for a request, and posts its files."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from datetime import date
 
 from slack_sdk.errors import SlackApiError
@@ -9,6 +9,7 @@ from bot.domain.common.errors import UnavailableError
 from bot.domain.common.files.uploaded import (
     FileSource,
 )
+from bot.domain.practices.images import Picture
 from bot.domain.whitepaper import Snapshot
 from bot.domain.whitepaper.document import Document
 from bot.services.whitepaper import automatic_text
@@ -101,6 +102,12 @@ def upload_publication(
         return outcome
     uploader.move_to(next(iter(main)))
     return uploader.upload(_as_files(others, source), in_thread=True)
+
+
+def upload_pictures(uploader: FileUpload, pictures: Sequence[Picture]) -> UploadOutcome:
+    """Upload the pictures that a Markdown file links to, in its thread."""
+    _, files = split_for_thread({each.name: each.content for each in pictures})
+    return uploader.upload(_as_files(files, FileSource()), in_thread=True)
 
 
 def _as_files(files: Mapping[str, bytes], source: FileSource) -> list[OutgoingFile]:

@@ -36,7 +36,12 @@ from bot.slack.durable_jobs.job import Job
 from bot.slack.files import FileUpload
 from bot.slack.router import Request, Router
 from handlers.group.buttons import group_button
-from handlers.whitepaper.building import build, run_in_channel, upload_publication
+from handlers.whitepaper.building import (
+    build,
+    run_in_channel,
+    upload_pictures,
+    upload_publication,
+)
 from templates.common.files import OutgoingFile, UploadOutcome
 from templates.common.help import not_used
 from templates.common.messages import Post, paragraph
@@ -251,6 +256,8 @@ def export_command(request: Request, text: str) -> None:
         outcome = uploader.upload([file], comment=file.title)
         if outcome is UploadOutcome.DONE:
             uploader.move_to(file.name)
+            if file.name.endswith(".md"):
+                outcome = upload_pictures(uploader, images)
         uploader.show(
             draft_views.export_result(edition, form, outcome=outcome, exported=exported)
         )

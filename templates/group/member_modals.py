@@ -80,9 +80,16 @@ def person_input(label: str, user: str | None, hint: str = _WILL_BE_ADDED) -> Bl
 
 
 def change(
-    state: MemberModalState, *, entry: MemberEntry | None, clusters: Sequence[Cluster]
+    state: MemberModalState,
+    *,
+    entry: MemberEntry | None,
+    clusters: Sequence[Cluster],
+    typed: str = "",
 ) -> View:
-    """Return the role and cluster modal; ``entry`` is the current membership."""
+    """Return the role and cluster modal; ``entry`` is the current membership.
+
+    A role at the end of the ``typed`` command is preselected.
+    """
     membership = entry.member.membership if entry else None
     cluster = entry.cluster if entry else None
     status = (
@@ -95,6 +102,8 @@ def change(
     selected = (
         membership.role if membership and membership.role in roles else Role.MEMBER
     )
+    by_name = {role.replace("_", " "): role for role in roles}
+    selected = by_name.get(typed.rpartition("> ")[2].lower(), selected)
     blocks = (
         (
             f"<@{state.user}> {status}. Each cluster has one vote, which any of its "

@@ -2,6 +2,8 @@
 
 import pytest
 
+from templates.common.forms import read_values
+
 from life.rules import membership
 
 pytestmark = pytest.mark.extended
@@ -59,3 +61,9 @@ def test_unassigned_action_is_taken_in_one_press(group):
     member = group.member.type("/action call the lab by Friday").press("Assign to me")
 
     assert "call the lab" in member.type("/action mine").last.reply
+
+
+def test_named_role_is_preselected(group):
+    chair = group.chair.type(f"/sig make {group.member.name} editor").press("Yes")
+
+    assert read_values(chair.client.view)["role"] == "editor"

@@ -9,6 +9,7 @@ from io import BytesIO
 import pytest
 
 from bot.cli import whitepaper
+from bot.domain.practices.images import Picture
 from bot.domain.whitepaper import EditionState
 from bot.domain.whitepaper.editions import ExportFormat
 from bot.domain.whitepaper.markup.gfm import to_gfm
@@ -269,3 +270,18 @@ def test_export_without_a_format_is_the_pdf(slack, convenor, edition):
     member.command("/whitepaper", "export", channel=CHANNEL)
 
     slack.wait_until(lambda: ".pdf" in str([m.files for m in member.direct_messages()]))
+
+
+def test_markdown_comes_with_its_pictures(slack, convenor, edition):
+    with convenor.deps.db.begin() as session:
+        picture = Picture(name="map.png", alt="Map", content=b"picture")
+        editions.add_pictures(session, edition.id, [picture])
+    member = slack.person("UMEMBER")
+
+    member.command("/whitepaper", "export md", channel=CHANNEL)
+
+    slack.wait_until(lambda: received_files(member)[1:])
+    assert [each.name for each in received_files(member)] == [
+        "white-paper-0.1.md",
+        "map.png",
+    ]
