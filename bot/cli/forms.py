@@ -22,9 +22,7 @@ from bot.domain.group.models import Sig
 from bot.domain.group.themes import DEFAULT_THEMES
 from bot.domain.imports.spreadsheets.columns import ColumnMapping, TableKind
 from bot.domain.practices import offline_form
-from bot.domain.practices.extraction import extract_practice
-from bot.domain.practices.extraction.practice import omitted_credits
-from bot.domain.practices.extraction.tables import text_of
+from bot.domain.practices.extraction.case_studies import extract_whole
 from bot.domain.practices.offline_form import ParsedForm, ParsedPractice
 from bot.domain.whitepaper.markup.markers import looks_like_a_draft
 from bot.sandbox import run
@@ -212,10 +210,10 @@ class FileImport:
         sig = setup.get_or_only(db, self.sig_id)
         if name.lower().endswith(_DOCUMENT_SUFFIXES):
             document = read_document(name, data)
-            full_text = text_of(document)
-            practice = ParsedPractice(content=run(extract_practice, full_text))
+            extraction = run(extract_whole, document.plain())
+            practice = ParsedPractice(content=extraction.content)
             parsed = ParsedForm(digest=digest(text), practices=[practice])
-            note = credits_note(run(omitted_credits, full_text))
+            note = credits_note(extraction.credit_lines)
             for omission in (*document.omissions, *note):
                 typer.echo(omission)
         else:

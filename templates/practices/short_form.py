@@ -49,7 +49,8 @@ from templates.practices.form import (
 MORE = "practice_more_questions"
 CONSENT = "practice_consent"
 NEWCOMER_VALUE = "practice_first_value"
-AUTHOR_LEFT_OUT = "I left out the author's details and any greeting or date."
+_NAMES_STAY = "Any names elsewhere in the text are still there."
+AUTHOR_LEFT_OUT = f"I left out the lines quoted in my message. {_NAMES_STAY}"
 # Slack's limit for a plain text input
 # (https://docs.slack.dev/reference/block-kit/block-elements/plain-text-input-element).
 _RESULT_LIMIT = 3000
@@ -228,7 +229,7 @@ def credits_note(lines: Sequence[str]) -> tuple[str, ...]:
     if not lines:
         return ()
     quoted = shorten(" / ".join(lines), _CONTACTS_LIMIT)
-    return (f"{AUTHOR_LEFT_OUT.removesuffix('.')}: “{quoted}”",)
+    return (f"I left out the lines “{quoted}”. {_NAMES_STAY}",)
 
 
 def with_omissions(post: Post, omissions: Sequence[str]) -> Post:

@@ -4,7 +4,7 @@ import re
 from bisect import bisect
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import pairwise
 
 from bot.documents.blocks import (
@@ -17,7 +17,11 @@ from bot.documents.layout import Box, reading_order, text_blocks
 from bot.documents.pdf.grids import Grid
 from bot.documents.pdf.hyphens import LineJoiner
 from bot.documents.pdf.lines import Line, lines_of, with_drawn_bullet
-from bot.documents.pdf.margins import split_margins, without_own_margins
+from bot.documents.pdf.margins import (
+    split_margins,
+    with_repeats_aside,
+    without_own_margins,
+)
 from bot.documents.pdf.pages import PASTE_HINT, UNREADABLE, Page, read_pages
 from bot.documents.pdf.paragraphs import paragraphs
 from bot.documents.pdf.tables import split_tables
@@ -71,13 +75,14 @@ def read_pdf(data: bytes) -> Document:
         texts = [without_own_margins(page, is_first=page is texts[0]) for page in texts]
     split = split_margins(texts, body_size)
     ordered: list[list[Line]] = []
-    for page, body in zip(pages, split.bodies, strict=True):
+    for page, body in zip(pages, with_repeats_aside(split.bodies), strict=True):
         ordered.append([])
         for panel in _panels(body, page.box):
             tables, rest = split_tables(panel, page.grid, joiner, is_form=is_own)
             ordered[-1] += _in_reading_order(rest, tables, body_size)
         for turned in page.turned:
-            ordered[-1] += _in_reading_order(turned, [], body_size)
+            labels = [replace(line, is_aside=True) for line in turned]
+            ordered[-1] += _in_reading_order(labels, [], body_size)
     cover = next((page_lines for page_lines in ordered if page_lines), [])
     cover_blocks = sum(1 for _ in paragraphs(cover, joiner, body_size))
     body_lines = [line for page_lines in ordered for line in page_lines]

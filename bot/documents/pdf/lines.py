@@ -51,6 +51,7 @@ class Line:
     is_bold: bool
     order: int
     cells: tuple[str, ...] = ()
+    is_aside: bool = False
 
     def is_level_with(self, other: "Line") -> bool:
         """Whether both are on the same line of the page."""
@@ -125,6 +126,7 @@ def _line(characters: Sequence[LTChar], order: int) -> Line:
         size=max(round(size * 2) / 2, 0.5),
         is_bold=all(_BOLD.search(str(character.fontname)) for character in visible),
         order=order,
+        is_aside=all(getattr(character, "is_aside", False) for character in visible),
     )
 
 

@@ -1,8 +1,9 @@
 """Separates page numbers and running headers and footers from a PDF's text."""
 
 import re
+from collections import Counter
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import islice, pairwise
 
 from bot.documents.blocks import MINUTES_FOOTER, MINUTES_TITLE
@@ -78,6 +79,21 @@ def split_margins(pages: Sequence[Sequence[Line]], body_size: float) -> Pages:
                 running.setdefault(key, line)
         bodies.append([line for line in page if line not in dropped])
     return Pages(bodies, [*running.values()])
+
+
+def with_repeats_aside(pages: Sequence[Sequence[Line]]) -> list[list[Line]]:
+    """Mark the lines that stand in the same place on most pages, such as page tabs."""
+
+    def place(line: Line) -> tuple[str, int]:
+        return line.text, round(line.baseline)
+
+    counts = Counter(key for page in pages for key in set(map(place, page)))
+
+    def marked(line: Line) -> Line:
+        is_repeated = counts[place(line)] > max(len(pages) / 2, 1)
+        return replace(line, is_aside=True) if is_repeated else line
+
+    return [[*map(marked, page)] for page in pages]
 
 
 def without_own_margins(page: Sequence[Line], *, is_first: bool) -> list[Line]:

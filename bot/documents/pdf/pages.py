@@ -38,6 +38,8 @@ _MAX_DOT_SEGMENTS = 20
 _MIN_DOT_SIZE = 2  # points
 _MAX_DOT_SIZE = 14
 _OVERPRINT = 0.12  # of the font size: an offset that imitates bold type
+# Marked content that is not running text (ISO 32000-2, 14.8.2.2 and 14.8.4).
+_ASIDE_TAGS = ("Artifact", "Aside", "Caption", "Figure", "Note", "TOC", "TOCI")
 
 
 @dataclass(slots=True)
@@ -137,11 +139,21 @@ class _Collector(PDFLayoutAnalyzer):
         self.page = Page(Box(0, 0, 0, 0))
         self._on_page = 0
         self._in_file = 0
+        self._in_aside = [False]  # for the page, and for each open tag
 
     def begin_page(self, page: PDFPage, ctm: Matrix) -> None:
         super().begin_page(page, ctm)
         self.page = Page(Box(*self.cur_item.bbox))
         self._on_page = 0
+        self._in_aside = [False]
+
+    def begin_tag(self, tag: Any, *_: Any, **__: Any) -> None:
+        is_aside = getattr(tag, "name", "") in _ASIDE_TAGS
+        self._in_aside.append(is_aside or self._in_aside[-1])
+
+    def end_tag(self) -> None:
+        if len(self._in_aside) > 1:
+            self._in_aside.pop()
 
     def begin_figure(self, *_: Any, **__: Any) -> None:
         """Keep a figure's text on the page, so that both are ordered together."""
@@ -213,6 +225,7 @@ class _Collector(PDFLayoutAnalyzer):
         )
         character: Any = self.cur_item._objs.pop()  # noqa: SLF001 - no other way to it
         character._text = _shown_text(character.get_text(), font, cid)  # noqa: SLF001
+        character.is_aside = self._in_aside[-1]
         if not all(abs(edge) < _MAX_COORDINATE for edge in character.bbox):
             return advance  # far outside any page
         drawn = self.page.characters.setdefault(angle, [])

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from itertools import pairwise
 from statistics import median
 
@@ -41,13 +42,13 @@ def paragraphs(
             continue
         previous = None
         text = joiner.join([line.text for line in group])
+        block = TextBlock(text, size=first.size, is_aside=first.is_aside)
         if bullet := BULLET.match(text):
             indents = [*_outer_indents(indents, first), first.box.left]
-            yield TextBlock(text[bullet.end() :], depth=len(indents), size=first.size)
+            yield replace(block, text=text[bullet.end() :], depth=len(indents))
         else:
             indents = []
-            is_bold = all(line.is_bold for line in group)
-            yield TextBlock(text, size=first.size, is_bold=is_bold)
+            yield replace(block, is_bold=all(line.is_bold for line in group))
 
 
 def _outer_indents(indents: Sequence[float], item: Line) -> list[float]:
@@ -88,6 +89,8 @@ def _step(above: Line, line: Line) -> float:
 
 
 def _is_new_block(last: Line, line: Line) -> bool:
+    if last.is_aside != line.is_aside:
+        return True
     is_row = bool(last.cells or line.cells)
     return is_row or bool(BULLET.match(line.text)) or abs(last.size - line.size) > 1
 

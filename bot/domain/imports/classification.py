@@ -5,6 +5,7 @@ import re
 from bot.domain.common.files.content import LINK, ContentKind
 from bot.domain.practices.extraction.practice import (
     extract_practice,
+    is_case_study,
     mentions_result,
     states_problem,
 )
@@ -44,7 +45,8 @@ def classify_prose(name: str, text: str, *, notes: float) -> ContentKind | None:
         return ContentKind.NOTES
     if name and _PAPER.search(f"{name} {text[:_HEAD]}"):
         return ContentKind.PAPER
-    if notes >= _MAYBE_NOTES_THRESHOLD or len(text) > LIMITS["description"]:
+    is_too_long = len(text) > LIMITS["description"]
+    if is_too_long or (notes >= _MAYBE_NOTES_THRESHOLD and not is_case_study(text)):
         return None
     if LINK.fullmatch(text.strip()) or _PROJECT.search(text[:_SAMPLE]):
         return ContentKind.PRACTICE

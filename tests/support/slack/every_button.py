@@ -18,7 +18,7 @@ from templates.group import checklist
 from templates.imports import agendas, spreadsheets, uploads
 from templates.minutes.questions import ANSWERS, LINKS
 from templates.overview import conversation, search
-from templates.practices import themes
+from templates.practices import passages, themes
 
 from support.slack.forms import open_form
 from support.slack.interactions import (
@@ -290,7 +290,13 @@ def _unseen_buttons(sig_id):
         ),
         **dict.fromkeys((inbox.ACCEPT_ALL, inbox.ACCEPT_AND_DRAFT), f"{sig_id}:1:1"),
         **dict.fromkeys(
-            (*uploads.GROUPS, *uploads.KINDS, uploads.OTHER, agendas.EDIT),
+            (
+                *uploads.GROUPS,
+                *uploads.KINDS,
+                uploads.OTHER,
+                agendas.EDIT,
+                passages.CHOOSE,
+            ),
             f"{sig_id}:F1:::",
         ),
         **dict.fromkeys(agendas.SAVE, f"1:abc:{sig_id}:F1:::"),

@@ -21,7 +21,8 @@ class TextBlock:
 
     ``size`` and ``is_bold`` describe its font, where the format has one. A footnote
     follows the block that cites it. An empty block separates two tables. A row's text
-    is one line; ``cell_texts`` keeps its cells' paragraphs and lists, if known.
+    is one line; ``cell_texts`` keeps its cells' paragraphs and lists, if known. An
+    aside stands apart from the running text, like a page tab or the label of a diagram.
     """
 
     text: str
@@ -32,6 +33,7 @@ class TextBlock:
     is_bold: bool = False
     is_note: bool = False
     cell_texts: tuple[str, ...] = field(default=(), compare=False)
+    is_aside: bool = False
 
     @property
     def cells(self) -> tuple[str, ...]:
@@ -61,6 +63,12 @@ class Document:
         """
         text = self.source or as_text(self.blocks)
         return unwrap_links(clean_with_tabs(text)).strip("\n").rstrip()
+
+    def plain(self) -> "Document":
+        """Return it without what its format adds, such as a Word file's pictures."""
+        return Document(
+            blocks=self.blocks, source=self.source, omissions=self.omissions
+        )
 
 
 def row(cells: Iterable[str]) -> TextBlock:

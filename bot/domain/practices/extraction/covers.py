@@ -31,6 +31,10 @@ _NUMBERED = re.compile(r"(?:\d{1,2}|i)[.)][\d.]* ")
 _OPENING_TOPICS = {"aside", "author", "background", "problem", "what", "plan"}
 # Known headings that are as often a title's last word: "Night Nursing / Service".
 _TITLE_NOUN = re.compile(r"(?:service|solution|approach|need|information|action)s?")
+_MASTHEAD = re.compile(
+    r"(?:\S+ ){,3}(?:case stud(?:y|ies)|(?:success|customer) stor(?:y|ies)|newsletter)"
+    r"(?: series)?[\W\d]*"
+)
 _NAME_LINKS = {
     *("van", "von", "de", "der", "den", "da", "di", "del", "la"),
     *("and", "und", "et", "en", "y", "e", "i", "og", "och", "&"),
@@ -45,9 +49,19 @@ def is_byline(line: str) -> bool:
     return bool(is_by_name or _CREDIT.match(folded))
 
 
+def is_masthead(line: str) -> bool:
+    """Return whether a line names a series of documents: "Acme case studies"."""
+    return bool(_MASTHEAD.fullmatch(fold(line)))
+
+
+def breaks_off(line: str) -> bool:
+    """Return whether a line ends with a word or sign that needs more to follow."""
+    return bool(_OPEN_END.search(fold(line)))
+
+
 def runs_on(above: str, line: str) -> bool:
     """Return whether the wording shows that two lines belong together."""
-    is_open = _OPEN_END.search(fold(above)) or _OPEN_START.match(fold(line))
+    is_open = breaks_off(above) or _OPEN_START.match(fold(line))
     return bool(is_open) or line[:1].islower()
 
 

@@ -12,7 +12,7 @@ from itertools import pairwise, takewhile
 from bot.domain.common.personal_data.contact_details import contact_details
 from bot.domain.practices.extraction.covers import is_byline, is_name
 from bot.domain.practices.extraction.facts import read_date
-from bot.domain.practices.extraction.outline import TextSection, as_text
+from bot.domain.practices.extraction.outline import TextSection, as_text, is_item
 from bot.domain.practices.extraction.places import countries_in
 from bot.domain.practices.extraction.titles import names_person
 from bot.domain.practices.extraction.vocabulary import topic_of
@@ -57,7 +57,7 @@ def split_credits(
     kept: list[TextSection] = []
     sections = [section for section in sections if section.text]
     authors = _unlabelled_byline(sections, has_title=has_title)
-    for above, section in pairwise([TextSection(), *sections]):
+    for above, section in pairwise([TextSection(), *_with_whole_blocks(sections)]):
         if above.topic in _TOPICS and names_person(section):
             credit_lines.append(section.text)
             continue
@@ -74,6 +74,22 @@ def split_credits(
         others = [line for line in rest.lines if line not in bylines]
         kept.append(replace(rest, lines=others))
     return credit_lines, kept
+
+
+def _with_whole_blocks(sections: Sequence[TextSection]) -> list[TextSection]:
+    """Keep a contact block together, although its lines look like headings."""
+    joined = [*sections[:1]]
+    for section in sections[1:]:
+        last = joined[-1]
+        lines = section.text.split("\n")
+        is_open = last.topic in _TOPICS and last.level and _is_detail(lines[0])
+        is_first = not last.body and _is_personal(lines[0])
+        fits = is_open and (is_first or all(map(_is_detail, last.lines + lines)))
+        if fits and not section.topic and not any(map(is_item, lines)):
+            joined[-1] = replace(last, lines=last.lines + lines)
+        else:
+            joined.append(section)
+    return joined
 
 
 def _split_labelled(section: TextSection) -> tuple[list[str], TextSection]:

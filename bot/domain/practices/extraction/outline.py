@@ -74,7 +74,7 @@ class TextSection:
         """Whether it is marked, or is a short line above sentences or a list."""
         if self.is_marked or self.topic in BRIEF_TOPICS:
             return self.is_marked
-        has_text = any(line.endswith(".") or _is_item(line) for line in self.lines)
+        has_text = any(line.endswith(".") or is_item(line) for line in self.lines)
         return self.level == _UNMARKED and has_text
 
 
@@ -121,14 +121,14 @@ def _is_subheading(heading: TextSection, current: TextSection) -> bool:
 def _is_complete(section: TextSection, before: str, line: str) -> bool:
     """Return whether a label's value has ended; a heading's text runs on."""
     if section.topic in BRIEF_TOPICS:
-        return bool(section.lines) and not (section.level and _is_item(line))
+        return bool(section.lines) and not (section.level and is_item(line))
     if section.topic and not section.level:
         if _NOTE.match(line):
             return False
-        return not _is_item(line) and (not before or bool(_LABEL.fullmatch(line)))
+        return not is_item(line) and (not before or bool(_LABEL.fullmatch(line)))
     # On a flyer, a labelled paragraph after a list is usually another box.
     last = next(filter(None, reversed(section.lines)), "")
-    is_new_box = not before and _is_item(last) and not _is_item(line)
+    is_new_box = not before and is_item(last) and not is_item(line)
     return bool(section.topic and is_new_box and _LABEL.fullmatch(line))
 
 
@@ -144,16 +144,17 @@ def _new_section(
     text = emphasised[2] + emphasised[3] if emphasised else text
     label = _LABEL.fullmatch(text.removeprefix("- "))
     topic = topic_of(label[1]) if label else ""
-    is_item = _is_item(line)
     is_fact = topic in BRIEF_TOPICS or topic == "author"
-    if label and topic and (is_fact or not (is_item or marked)):
+    if label and topic and (is_fact or not (is_item(line) or marked)):
         return TextSection(label[1].strip(), topic, lines=[label[2].replace("\t", " ")])
     text = text.replace("\t", " ")
     lookup = topic_of if is_first or label else topic_of_subheading
     topic = "" if text.startswith("- ") or text.endswith(".") else lookup(text)
     if marked:
         return TextSection(text, topic, len(marked[1]))
-    is_heading = not (is_item or label) and _looks_like_heading(text, before, after)
+    is_heading = not (is_item(line) or label) and _looks_like_heading(
+        text, before, after
+    )
     if topic or is_heading or (emphasised and not text.endswith(".")):
         return TextSection(text, topic, _UNMARKED)
     return None
@@ -165,15 +166,16 @@ def _looks_like_heading(text: str, before: str, after: str) -> bool:
         return False
     if not (text[-1].isalnum() or text[-1] == "?"):
         return False
-    if not before and not _is_item(after):
+    if not before and not is_item(after):
         return True
     # Text that is copied from Word has no blank lines.
-    follows_text = not before or before.endswith(".") or _is_item(before)
-    precedes_text = _is_item(after) or (after[:1].isupper() and after.endswith("."))
+    follows_text = not before or before.endswith(".") or is_item(before)
+    precedes_text = is_item(after) or (after[:1].isupper() and after.endswith("."))
     return follows_text and precedes_text and len(text.split()) <= _MAX_HEADING_WORDS
 
 
-def _is_item(line: str) -> bool:
+def is_item(line: str) -> bool:
+    """Return whether a line starts with a bullet or a number."""
     return bool(_ITEM.match(line.lstrip()) or _NUMBERED.match(line.lstrip()))
 
 
@@ -188,7 +190,7 @@ def _lines(text: str) -> Iterator[str]:
         for raw in group:
             line = raw.strip()
             if not _RULE.fullmatch(line):
-                yield from _split_at_labels(raw.rstrip() if _is_item(line) else line)
+                yield from _split_at_labels(raw.rstrip() if is_item(line) else line)
             elif "|" not in line:
                 yield ""
     yield ""
@@ -228,7 +230,7 @@ def _is_wrapped(last: str, line: str, *, is_first: bool) -> bool:
     if not ends_mid_sentence or is_heading_or_row or ends_with_link:
         return False
     label = _LABEL.fullmatch(line)
-    if _is_item(line) or topic_of(label[1] if label else line):
+    if is_item(line) or topic_of(label[1] if label else line):
         return False
     if line[0].islower():
         return True

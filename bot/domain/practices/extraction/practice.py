@@ -12,17 +12,19 @@ from dataclasses import replace
 from bot.domain.common.sentences import split
 from bot.domain.practices.content import FORMATTABLE, PracticeContent
 from bot.domain.practices.extraction import facts, places, sentences
-from bot.domain.practices.extraction.credits import split_covering_note, split_credits
 from bot.domain.practices.extraction.formatting import as_document, has_structure
 from bot.domain.practices.extraction.outline import TextSection, as_text, sections_of
-from bot.domain.practices.extraction.titles import split_title
+from bot.domain.practices.extraction.parts import (
+    BACKGROUND_TOPICS,
+    TextParts,
+    text_parts,
+)
 from bot.domain.practices.extraction.vocabulary import has_extra_words
 from bot.domain.practices.texts import readable_text, with_document
 from bot.domain.practices.validation import LIMITS
 
 _TEXT_FIELDS = ("evidence", "difficulties", "transfer", "resources")
 _PROBLEM = {"background", "problem"}
-_BACKGROUND = {*_PROBLEM, "aside"}
 # Four or more words on one line, which is neither a sentence nor a labelled fact.
 _SUBTITLE = re.compile(r"\w[^\s:|]*+(?: [^\s:|]++){3,}(?<!\.)")
 # Only this many characters are searched for a result; a practice is much shorter.
@@ -34,21 +36,25 @@ def extract_practice(text: str) -> PracticeContent:
 
     The description is not cut, so it may be longer than its limit.
     """
-    _, text = split_covering_note(text)
-    title, sections = split_title(sections_of(text))
-    links = facts.links([s for s in sections if s.topic not in _BACKGROUND])
-    _, sections = split_credits(sections, has_title=bool(title))
-    country, place = places.find(title, sections)
-    start, end = facts.period(sections)
+    return practice_of(text_parts(text))
+
+
+def practice_of(
+    parts: TextParts, sections: list[TextSection] | None = None
+) -> PracticeContent:
+    """Return the practice in a text's parts, or their facts with other ``sections``."""
+    sections = sections or parts.sections
+    country, place = places.find(parts.title, parts.sections)
+    start, end = facts.period(parts.sections)
     content = PracticeContent(
-        title=title,
-        organisation=facts.organisation(sections),
+        title=parts.title,
+        organisation=facts.organisation(parts.sections),
         country=country,
         nuts_name=place,
         start=start,
         end=end,
-        funding=facts.funding(sections, country=country),
-        links=links,
+        funding=facts.funding(parts.sections, country=country),
+        links=parts.links,
     )
     content, rest = _move_subtitle(content, sections)
     rest = [section for section in rest if not facts.is_held_by(content, section)]
@@ -62,31 +68,20 @@ def extract_practice(text: str) -> PracticeContent:
 
 def omitted_credits(text: str) -> list[str]:
     """Return the lines that ``extract_practice`` leaves out, as they name people."""
-    greeting, text = split_covering_note(text)
-    title, sections = split_title(sections_of(text))
-    credit_lines, _ = split_credits(sections, has_title=bool(title))
-    return greeting + credit_lines
+    return text_parts(text).credit_lines
 
 
 def undivided(text: str) -> PracticeContent:
     """Return a text's title, and all the rest but its author as the description."""
-    _, text = split_covering_note(text)
-    title, sections = split_title(sections_of(text))
-    _, sections = split_credits(sections, has_title=bool(title))
-    return _with_text(PracticeContent(title=title), "description", sections)
+    parts = text_parts(text)
+    return _with_text(PracticeContent(title=parts.title), "description", parts.sections)
 
 
 def divided(content: PracticeContent) -> PracticeContent:
     """Divide a document that was pasted into the form among the empty fields."""
-    greeting, text = split_covering_note(readable_text(content, "description"))
-    sections = sections_of(text)
-    title, below_title = split_title(sections)
-    has_title = title == content.title
-    credit_lines, sections = split_credits(
-        below_title if has_title else sections, has_title=has_title
-    )
-    moved, rest = _move_parts(content, sections)
-    if not as_text(rest) or (moved == content and not greeting + credit_lines):
+    parts = text_parts(readable_text(content, "description"), known_title=content.title)
+    moved, rest = _move_parts(content, parts.sections)
+    if not as_text(rest) or (moved == content and not parts.credit_lines):
         return content
     return _with_text(moved, "description", _without_announcements(rest))
 
@@ -97,12 +92,20 @@ def states_problem(text: str) -> bool:
     return "problem" in topics or {"background", "what"} <= topics
 
 
+def is_case_study(text: str) -> bool:
+    """Whether a text has headings for a problem, an approach and its results."""
+    topics = {section.topic for section in sections_of(text) if section.body}
+    return {"problem", "what", "evidence"} <= topics
+
+
 def mentions_result(text: str) -> bool:
     """Return whether running text seems to report a result.
 
     This hints at the kind of text, but fills no field: history reads the same.
     """
-    main = (s.body for s in sections_of(text) if s.topic not in {"plan", *_BACKGROUND})
+    main = (
+        s.body for s in sections_of(text) if s.topic not in {"plan", *BACKGROUND_TOPICS}
+    )
     prose = sentences.about_the_practice("\n".join(main)[:_SEARCH_LIMIT])
     return bool(sentences.results(prose, LIMITS["evidence"]))
 
@@ -158,7 +161,7 @@ def _move_section(
     for section in sections:
         if (
             section.topic != name
-            or not section.body
+            or not _statements(section)
             or has_extra_words(section.heading)
         ):
             continue
@@ -183,6 +186,18 @@ def _with_text(
     return replace(content, formatted=formatted, **{name: as_text(sections)})  # type: ignore[arg-type]
 
 
+def _statements(section: TextSection) -> str:
+    """Return a section's text without its subheadings, whether marked or not."""
+
+    def is_heading(line: str) -> bool:
+        is_label = line.isupper() and line.replace(" ", "").isalpha()
+        return is_label or (
+            line in section.subheadings and not sentences.has_figure(line)
+        )
+
+    return "\n".join(line for line in section.lines if not is_heading(line)).strip("\n")
+
+
 def _is_outlook(section: TextSection) -> bool:
     """Whether a section on results has only expected ones."""
     parts = split(section.body[:_SEARCH_LIMIT])
@@ -197,7 +212,7 @@ def _result(sections: Sequence[TextSection]) -> str:
         if sentences.cites(section.heading) or sentences.is_outlook([section.heading]):
             continue
         if section.topic == "evidence" and not _is_outlook(section):
-            body = section.body[:_SEARCH_LIMIT]
+            body = _statements(section)[:_SEARCH_LIMIT]
             parts = split(body)
             text = body if len(body) <= limit else sentences.leading(parts, limit)
             if text != body and not sentences.has_figure(text):

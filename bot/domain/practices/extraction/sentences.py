@@ -152,6 +152,12 @@ def is_outlook(sentences: Sequence[str]) -> bool:
     return all(_FUTURE.search(fold(sentence)) for sentence in sentences)
 
 
+def is_finished(text: str) -> bool:
+    """Return whether a text ends as a sentence does, but for a footnote's mark."""
+    bare = _NOTE_MARK.sub("", text).rstrip("\"'”\u2019»)*⁰¹²³⁴⁵⁶⁷⁸⁹ \n")
+    return bare.endswith((".", "!", "?"))
+
+
 def has_figure(text: str) -> bool:
     """Return whether a text contains a number or proportion other than a year."""
     return bool(_FIGURE.search(fold(text)))

@@ -51,7 +51,8 @@ def is_fact_sheet(rows: _Rows) -> bool:
 def lines_of(rows: _Rows) -> Iterator[str]:
     """Yield a form's answers under their labels, and any other table unchanged."""
     if _is_header_and_values(rows):
-        yield from map(_labelled, *rows)
+        for label, value in zip(*rows, strict=True):
+            yield from _answer(label, value)
     elif _is_form(rows):
         for cells in rows:
             if _has_labels(cells) or len(cells) == _PAIR:
@@ -84,7 +85,7 @@ def _answer(label: str, value: str) -> Iterator[str]:
 def _is_header_and_values(rows: _Rows) -> bool:
     if len(rows) != _PAIR or len(rows[0]) != len(rows[1]):
         return False
-    header, values = ([topic_of(c) in BRIEF_TOPICS for c in cells] for cells in rows)
+    header, values = ([*map(topic_of, cells)] for cells in rows)
     return len(header) > 1 and all(header) and not all(values)
 
 

@@ -4,13 +4,20 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
+from bot.domain.common.files.documents import TextBlock
 from bot.domain.common.folding import fold
 from bot.domain.common.places import country_names
 from bot.domain.common.sentences import split
 from bot.domain.common.text import normalise_line
-from bot.domain.practices.extraction.covers import is_byline, is_name
+from bot.domain.practices.extraction.covers import (
+    is_byline,
+    is_masthead,
+    is_name,
+    runs_on,
+)
 from bot.domain.practices.extraction.facts import read_date
 from bot.domain.practices.extraction.outline import TextSection
+from bot.domain.practices.extraction.sentences import has_figure
 from bot.domain.practices.extraction.tables import ROW_LEVEL
 from bot.domain.practices.extraction.vocabulary import topic_of
 from bot.domain.practices.validation import LIMITS
@@ -64,6 +71,24 @@ def split_title(sections: Sequence[TextSection]) -> tuple[str, list[TextSection]
     return _title(match["before"] or match["after"]) if match else "", [*sections]
 
 
+def is_unsure(title: str, blocks: Sequence[TextBlock]) -> bool:
+    """Whether a document shows its title to be a masthead, a label or only a half."""
+    if is_masthead(title):
+        return True
+    blocks = [block for block in blocks if block.text.strip()]
+    texts = ["" if block.is_aside else normalise_line(block.text) for block in blocks]
+    at = next((at for at, text in enumerate(texts) if text.rstrip(".:") == title), None)
+    if at is None:  # it is labelled
+        return False
+    if blocks[at].level != 1:
+        return any(block.level == 1 for block in blocks) or any(texts[: max(at - 1, 0)])
+    if any(len(text) > _LETTERHEAD_LENGTH for text in texts[:at]):
+        return has_figure(title)  # the largest type on the page, but a statistic
+    below = blocks[at + 1] if blocks[at + 1 :] else TextBlock("")
+    goes_on = below.level and not (topic_of(below.text) or is_byline(below.text))
+    return bool(goes_on) and (" " not in title or runs_on(texts[at], below.text))
+
+
 def with_labelled_title(text: str) -> str:
     """Rewrite a command's "Title | text" so that its title will be recognised."""
     title, _, rest = text.partition("|")
@@ -84,6 +109,8 @@ def _candidates(
     top = []
     byline = 0  # a heading directly above the author is a title, of any rank
     for index, section in enumerate(sections):
+        if section.topic in {"author", "contact"} and not section.body:
+            break  # the next heading is a name
         line, rest = _first_line(section)
         if is_byline(line) and section.level != 1:
             if not any(above.body for above in sections[:index]):

@@ -45,7 +45,7 @@ difficulties difficulties, difficulties encountered, challenges encountered,
 transfer transfer, transferability, potential for learning, potential for transfer,
   replicability, replication, lessons, lessons learned, lessons learnt, learnings,
   what we learned, what we learnt, what can others take over, übertragbarkeit,
-  lesson learned, lesson learnt, tips, top tips,
+  lesson learned, lesson learnt, tips, top tips, success factors, erfolgsfaktoren,
   erkenntnisse, transférabilité, reproductibilité, enseignements, transferibilidad,
   replicabilidad, lecciones aprendidas, lições aprendidas, trasferibilità,
   replicabilità, lezioni apprese, overdraagbaarheid, geleerde lessen, lærdomme, lärdomar
@@ -193,6 +193,16 @@ _PHRASES = {
     ),
     "resources": re.compile(r"what (?:it takes|you need|is needed)|was man braucht"),
 }
+# Words that hint at a heading's place in a story: enough for a tick, not for a field.
+_HINTS = {
+    "aside": re.compile(r"^about (?!the|this)|acknowledg|disclaimer|copyright"),
+    "opening": re.compile(r"^about|introduction|summary|^overview|abstract|glance"),
+    "plan": re.compile(r"\b(?:future|next|ahead)\b"),
+    "transfer": re.compile(r"\b(?:lessons?|advice)\b"),
+    "evidence": re.compile(r"^after |\b(?:result|benefit|outcome|impact|saving)s?\b"),
+    "problem": re.compile(r"^before |\b(?:challenge|problem)s?\b"),
+    "what": re.compile(r"^during |\b(?:solution|approach|methods?|(?:we|you) do)\b"),
+}
 _MAX_HEADING_LENGTH = 70
 # "Results and outlook" is about results; a longer second part may make it a title.
 _SECOND_PART_WORDS = 3
@@ -235,6 +245,15 @@ def topic_of_subheading(heading: str) -> str:
         topic for topic, pattern in _LONG_HEADINGS.items() if pattern.match(words)
     )
     return topic_of(heading) or next(longer, "")
+
+
+def part_of_story(heading: str, topic: str) -> str:
+    """Guess what a section is about, where its ``topic`` is unknown or broad."""
+    if topic not in {"", "kind", "what", "other"}:
+        return topic
+    words = _words(heading)
+    hinted = (part for part, hint in _HINTS.items() if hint.search(words))
+    return next(hinted, "" if topic == "kind" else topic)
 
 
 def _words(heading: str) -> str:

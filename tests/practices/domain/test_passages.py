@@ -1,0 +1,156 @@
+"""A document's running text is told from its furniture, and cut into passages."""
+
+import pytest
+
+from bot.documents import read_document
+from bot.domain.common.files.documents import Document, TextBlock
+from bot.domain.practices.extraction import extract_practice
+from bot.domain.practices.extraction.case_studies import (
+    extract_body,
+    extract_chosen,
+    extract_whole,
+    passages_to_choose,
+)
+from bot.domain.practices.extraction.preselection import preselect
+from templates.practices.passages import checklist
+
+from tools.fuzz_targets import pdf_with
+
+BODY = "A nurse is on call by video for the care homes of the county."
+
+
+def block(text, size=11, **role):
+    return TextBlock(text, size=size, **role)
+
+
+def part(heading):
+    texts = (f"{heading} has step {at}." + f" {BODY}" * 4 for at in range(4))
+    return [block(heading, 14, level=2), *map(block, texts)]
+
+
+def story(*extra):
+    heading, *approach = part("Solution")
+    return Document(
+        blocks=(*part("Challenge"), heading, *extra, *approach, *part("Results"))
+    )
+
+
+def suggested(document):
+    return extract_chosen(document, preselect(passages_to_choose(document)))
+
+
+def drawn(words, y):
+    return f"BT /F 11 Tf 50 {y} Td ({words}) Tj ET "
+
+
+def pdf(*pages):
+    return read_document("a.pdf", pdf_with(*map(str.encode, pages)))
+
+
+def test_about_400_words_cover_the_story():
+    passages = passages_to_choose(story())
+
+    ticked = [passages[at] for at in preselect(passages)]
+
+    assert {each.heading for each in ticked} == {"Challenge", "Solution", "Results"}
+    assert 350 <= sum(each.words for each in ticked) <= 450
+
+
+def test_result_is_found_without_a_heading():
+    result = "Admissions fell by 28% in the first year."
+    document = Document(
+        blocks=(*part("Night"), *part("Day"), *part("Dusk"), block(result))
+    )
+
+    assert result in suggested(document).content.description
+
+
+@pytest.mark.parametrize("paragraphs", [2, 1000])
+def test_no_checklist_for_a_page_or_a_book(paragraphs):
+    assert passages_to_choose(Document(source=f"## Night\n{BODY}\n" * paragraphs)) == []
+
+
+def test_checklist_stays_within_ten_options_a_group():
+    view = checklist(1, passages_to_choose(story()), {0})
+
+    assert [len(each.element.options) for each in view.blocks[1:]] == [10, 2]
+
+
+@pytest.mark.parametrize(
+    "aside",
+    [
+        block("Data store"),
+        block("The small print has whole sentences too.", 8),
+        block("“It is the best thing that we have ever done.”", 16),
+        block("Write to ada@example.org if you want one too."),
+        block("Figure 2 shows how the parts fit together."),
+        block("and so this is only half of a sentence."),
+        block("© 2026 Example Ltd and its many partners."),
+    ],
+)
+def test_aside_starts_unticked_but_can_be_kept(aside):
+    document = story(aside)
+
+    extraction = suggested(document)
+
+    assert aside.text not in str(extraction.content)
+    assert any(aside.text in each.text for each in extraction.omitted)
+    assert aside.text in extract_chosen(document, range(99)).content.description
+    assert aside.text in extract_whole(document).content.description
+
+
+def test_pull_quote_never_lands_inside_a_sentence():
+    blocks = (block(f"{BODY} She answers"), block(BODY[:45], 16), block("at once."))
+
+    content = extract_whole(Document(blocks=blocks)).content
+
+    assert content.description == f"{BODY} She answers at once.\n\n{BODY[:45].strip()}"
+
+
+@pytest.mark.parametrize("tag", ["/Artifact BMC", "/Figure <</MCID 0>> BDC"])
+def test_tagged_text_is_an_aside_unless_it_is_all_there_is(tag):
+    label = f"{tag} {drawn('Data store', 400)} EMC "
+
+    assert extract_body(pdf(label + drawn(BODY, 700))).asides == ["Data store"]
+    assert extract_body(pdf(f"{tag} {drawn(BODY, 700)} EMC")).asides == []
+
+
+def test_line_on_most_pages_is_an_aside():
+    pages = [
+        drawn(f"{day} {BODY}", 700)
+        + drawn("Benefits", 400)
+        + drawn(f"{day} ends.", 200)
+        for day in ("Monday", "Tuesday", "Friday")
+    ]
+
+    assert extract_body(pdf(*pages)).asides == ["Benefits"]
+
+
+@pytest.mark.parametrize(
+    "opening",
+    [
+        [block("Example Ltd Case Studies", 30, level=1)],
+        [block("Example Ltd", 30, level=1, is_aside=True), block("Profile", level=2)],
+        [block("Night nurses for", 30, level=1), block("Care homes", 20, level=2)],
+        [block("EXAMPLE", 30, level=1), block("Night nurses", 20, level=2)],
+    ],
+)
+def test_unsure_title_stays_empty(opening):
+    extraction = extract_body(Document(blocks=(*opening, block(BODY))))
+
+    assert extraction.content.title == ""
+    assert opening[0].text in extraction.asides
+
+
+@pytest.mark.parametrize("line", ["NEXT PAGE", "### Our wards"])
+def test_bare_heading_is_no_result(line):
+    assert extract_practice(f"{BODY}\n\n## Results\n\n{line}").evidence == ""
+
+
+def test_contact_block_is_left_out_whole():
+    text = f"{BODY}\n\nCONTACT\n\n## ADA EXAMPLE\n\n### Programme manager"
+
+    extraction = extract_body(Document(source=text))
+
+    assert extraction.content.description == BODY
+    assert extraction.credit_lines == ["CONTACT ADA EXAMPLE Programme manager"]
