@@ -12,6 +12,7 @@ from bot.domain.imports.spreadsheets.evidence import is_clearly_a_table
 from bot.domain.minutes.notes import looks_like_notes
 from bot.domain.minutes.notes.template import places
 from bot.domain.practices import offline_form
+from bot.domain.practices.extraction.practice import is_case_study
 from bot.domain.whitepaper.markup.markers import MAX_BYTES, looks_like_a_draft
 from bot.domain.whitepaper.paper_import.manuscripts import looks_like_a_paper
 from bot.paper_import.word.bookmarks import snapshot_of
@@ -71,7 +72,9 @@ def _is_csv(name: str) -> bool:
 
 def _is_tabular(name: str, data: bytes, text: str) -> bool:
     """Whether the cells that were found are real, and not prose cut at its commas."""
-    return is_office_file(data) or _is_csv(name) or is_clearly_a_table(text)
+    if is_office_file(data):
+        return not is_case_study(text)
+    return _is_csv(name) or is_clearly_a_table(text)
 
 
 def read_as(kind: ContentKind, name: str, data: bytes) -> str:

@@ -99,13 +99,16 @@
   } else { walk(nodes) }
 })
 
-// A box's text. A short opening stays with what follows it, and the last paragraph with
-// the result or the details, so that none of them stands alone.
+// A box's text. A short opening or a subheading stays with what follows it, and the last
+// paragraph with the result or the details, so that none of them stands alone.
 #let box-text(nodes, walk) = for (index, node) in nodes.enumerate() {
   let next = nodes.at(index + 1, default: none)
   let is-opening = index == 0 and fits(node, 250)
   let is-closing = next != none and next.at(0) == "box" and fits(node, 700)
-  if next != none and (is-opening or is-closing) {
+  let is-subheading = (
+    not is-first-design and has-label(node) and node.at(1).len() == 1 and fits(node, 250)
+  )
+  if next != none and (is-opening or is-closing or is-subheading) {
     block(sticky: true, breakable: false, width: 100%, walk((node,)))
   } else { walk((node,)) }
 }

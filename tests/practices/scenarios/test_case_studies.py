@@ -141,7 +141,8 @@ def chooser(slack, member):
     member.upload(direct, "case study.docx", with_headings(LONG))
     (reply,) = slack.wait_until(lambda: messages_with(member, direct, "a practice"))
     member.press(reply, "Choose passages")
-    slack.wait_until(lambda: "About Example Ltd (480 words)" in str(member.view))
+    slack.wait_until(lambda: "Keep everything" in str(member.view))
+    assert "About Example Ltd (480 words)" in str(member.view)
     return member
 
 

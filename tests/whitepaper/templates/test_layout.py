@@ -190,3 +190,13 @@ def test_check_names_replaced_characters(sqlite_database):
 
     assert "(P-1) has characters that the PDF's fonts lack" in text
     assert "I replace them: 北 as Bei\n" in text
+
+
+def test_subheading_of_a_practice_never_ends_a_page():
+    text = "\n\n".join(f"**Step {at}**\n\n{'We visit. ' * 25}" for at in range(60))
+    practice = make_practice(1, description=text, formatted=("description",))
+    draft = documents.build_draft(make_snapshot(practices=(practice,)), as_of=AS_OF)
+
+    printed = "\n".join(map(text_of, pages_of(draft.markdown)))
+
+    assert len(re.findall(r"Step \d+\s+We visit", printed)) == 60

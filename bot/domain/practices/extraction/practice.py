@@ -161,7 +161,7 @@ def _move_section(
     for section in sections:
         if (
             section.topic != name
-            or not _statements(section)
+            or not _has_statement(section)
             or has_extra_words(section.heading)
         ):
             continue
@@ -186,16 +186,10 @@ def _with_text(
     return replace(content, formatted=formatted, **{name: as_text(sections)})  # type: ignore[arg-type]
 
 
-def _statements(section: TextSection) -> str:
-    """Return a section's text without its subheadings, whether marked or not."""
-
-    def is_heading(line: str) -> bool:
-        is_label = line.isupper() and line.replace(" ", "").isalpha()
-        return is_label or (
-            line in section.subheadings and not sentences.has_figure(line)
-        )
-
-    return "\n".join(line for line in section.lines if not is_heading(line)).strip("\n")
+def _has_statement(section: TextSection) -> bool:
+    """Whether a section has more than subheadings, marked or in capitals."""
+    lines = (line for line in section.lines if line and line not in section.subheadings)
+    return any(not line.isupper() or sentences.has_figure(line) for line in lines)
 
 
 def _is_outlook(section: TextSection) -> bool:
@@ -211,8 +205,10 @@ def _result(sections: Sequence[TextSection]) -> str:
         # "Results of earlier studies" and "Results (expected)" were not achieved here.
         if sentences.cites(section.heading) or sentences.is_outlook([section.heading]):
             continue
+        if section.subheadings or not _has_statement(section):
+            continue  # only the author knows which part is the main result
         if section.topic == "evidence" and not _is_outlook(section):
-            body = _statements(section)[:_SEARCH_LIMIT]
+            body = section.body[:_SEARCH_LIMIT]
             parts = split(body)
             text = body if len(body) <= limit else sentences.leading(parts, limit)
             if text != body and not sentences.has_figure(text):

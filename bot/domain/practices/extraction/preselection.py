@@ -37,7 +37,7 @@ def preselect(passages: Sequence[Passage]) -> set[int]:
     _fill(chosen, [approach, results, lessons, problem], passages)
     # What follows the results under an unknown heading is often an advertisement.
     end = max(about("evidence"), default=len(passages))
-    others = [at for at in unnamed if at < end]
+    others = [at for at in unnamed if at < end and prose[at].heading]
     _fill(chosen, [about("transfer"), about("difficulties"), others], passages)
     return chosen
 

@@ -51,6 +51,7 @@ _NAMED_PROJECT = re.compile(
     r"|(?:Das|Im|Le|El|Il|Het|O) (?:[Pp]ro[jgy]e[ck]?t+o?|[Pp]rogramm?[ae]?) "
     rf"(?P<after>{_NAME}|[\"“„«][^\"“”„«»]{{3,100}}[\"”“»])"
 )
+_STORY_OPENINGS = {"background", "problem", "what"}
 _NAME_LABELS = {"name", "nom", "nombre", "nome", "naam", "nimi"}
 _MAX_SECTIONS = 12
 _MAX_WORDS = 16
@@ -111,6 +112,8 @@ def _candidates(
     for index, section in enumerate(sections):
         if section.topic in {"author", "contact"} and not section.body:
             break  # the next heading is a name
+        if section.level == 1 and section.topic in _STORY_OPENINGS and section.body:
+            break  # the next heading is another section's
         line, rest = _first_line(section)
         if is_byline(line) and section.level != 1:
             if not any(above.body for above in sections[:index]):
