@@ -15,13 +15,13 @@ from bot.domain.common.errors import StaleVersionError
 from bot.domain.common.files.documents import Document, TextBlock
 from bot.domain.practices.extraction import case_studies
 from bot.domain.practices.extraction.passages import Passage
-from bot.domain.practices.extraction.preselection import preselect
+from bot.domain.practices.extraction.preselection import suggest_passages
 from bot.services import practices
 from bot.services.group import form_drafts
 from bot.slack.replies import in_same_modal
 from bot.slack.router import Request, Router
 from handlers.practices.short_form import open_draft
-from templates.practices import passages as passage_views
+from templates.imports import passages as passage_views
 
 
 def bind(on: Router) -> None:
@@ -38,7 +38,9 @@ def open_checklist(
     values = {"document": json.dumps(fields, ensure_ascii=False)}
     request.run(form_drafts.save_draft, form=_key(view_id), view=view_id, values=values)
     sig_id = request.caller.sig.id
-    request.open_modal(passage_views.checklist(sig_id, passages, preselect(passages)))
+    request.open_modal(
+        passage_views.checklist(sig_id, passages, suggest_passages(passages))
+    )
 
 
 def _key(view_id: str) -> str:

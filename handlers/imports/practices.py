@@ -17,13 +17,13 @@ from bot.slack.shortcuts import in_loading_view
 from handlers.imports import passages as passage_handlers
 from handlers.imports import uploads
 from handlers.practices.short_form import open_draft
+from templates.imports import passages as passage_views
 from templates.imports.uploads import (
     READING,
     READING_TITLE,
     read_value,
     reclassify_button,
 )
-from templates.practices import passages as passage_views
 from templates.practices import short_form
 
 

@@ -11,8 +11,8 @@ from bot.domain.practices.extraction.case_studies import (
     extract_whole,
     passages_to_choose,
 )
-from bot.domain.practices.extraction.preselection import preselect
-from templates.practices.passages import checklist
+from bot.domain.practices.extraction.preselection import suggest_passages
+from templates.imports.passages import checklist
 
 from tools.fuzz_targets import pdf_with
 
@@ -36,7 +36,7 @@ def story(*extra):
 
 
 def suggested(document):
-    return extract_chosen(document, preselect(passages_to_choose(document)))
+    return extract_chosen(document, suggest_passages(passages_to_choose(document)))
 
 
 def drawn(words, y):
@@ -50,7 +50,7 @@ def pdf(*pages):
 def test_about_400_words_cover_the_story():
     passages = passages_to_choose(story())
 
-    ticked = [passages[at] for at in preselect(passages)]
+    ticked = [passages[at] for at in suggest_passages(passages)]
 
     assert {each.heading for each in ticked} == {"Challenge", "Solution", "Results"}
     assert 350 <= sum(each.words for each in ticked) <= 450
@@ -97,6 +97,14 @@ def test_aside_starts_unticked_but_can_be_kept(aside):
     assert any(aside.text in each.text for each in extraction.omitted)
     assert aside.text in extract_chosen(document, range(99)).content.description
     assert aside.text in extract_whole(document).content.description
+
+
+def test_rest_of_a_broken_sentence_is_not_ticked():
+    document = story(
+        block(f"{BODY} {BODY} It serves"), block("Tartu and all of its villages.")
+    )
+
+    assert "Tartu" not in suggested(document).content.description
 
 
 def test_pull_quote_never_lands_inside_a_sentence():

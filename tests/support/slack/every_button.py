@@ -15,10 +15,10 @@ from templates import inbox
 from templates.actions import previews
 from templates.common import buttons, menus
 from templates.group import checklist
-from templates.imports import agendas, spreadsheets, uploads
+from templates.imports import agendas, passages, spreadsheets, uploads
 from templates.minutes.questions import ANSWERS, LINKS
 from templates.overview import conversation, search
-from templates.practices import passages, themes
+from templates.practices import themes
 
 from support.slack.forms import open_form
 from support.slack.interactions import (

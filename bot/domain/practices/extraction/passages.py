@@ -142,8 +142,11 @@ def _paragraphs(lines: Sequence[str]) -> list[str]:
 def _is_attached(line: str, last: str) -> bool:
     if last.endswith(":"):
         return is_item(line) or is_finished(line)
-    is_cut = not is_finished(last) and count_words(last) >= _MIN_WORDS
-    return is_reference(line) or (is_item(line) and is_cut)
+    # The rest of a sentence may start with a name or a dash, on the next page.
+    is_cut = (
+        last[-1].isalpha() and count_words(last) >= _MIN_WORDS and not is_item(last)
+    )
+    return is_reference(line) or (is_cut and is_finished(line))
 
 
 def _is_text(text: str) -> bool:
@@ -156,8 +159,8 @@ def _is_prose(text: str) -> bool:
     lines = [line for line in text.split("\n") if line and not is_reference(line)]
     if not lines or text.split(maxsplit=1)[0].islower():
         return False
-    if any(map(is_item, lines)) and not (is_item(lines[0]) or lines[0].endswith(":")):
-        return False  # a dash in a sentence was taken for a bullet
+    if lines[0][-1].isalpha() and not is_item(lines[0]):
+        return False  # it breaks off
     is_list = sum(map(is_item, lines)) > 1
     is_whole = is_list or is_finished(lines[-1])
     return is_whole and not (_NOT_THE_STORY.search(text) or contact_details(text))

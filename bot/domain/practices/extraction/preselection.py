@@ -10,7 +10,7 @@ from bot.domain.practices.extraction.passages import Passage
 PAGE_WORDS = 450
 
 
-def preselect(passages: Sequence[Passage]) -> set[int]:
+def suggest_passages(passages: Sequence[Passage]) -> set[int]:
     """Return the indexes of the passages that start ticked.
 
     The parts of the story take turns, each from its beginning, until the page is full.

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from itertools import takewhile
 
 from bot.domain.common.files.documents import TextBlock
 from bot.domain.common.folding import fold
@@ -109,11 +110,7 @@ def _candidates(
             yield index, section.body, TextSection()
     top = []
     byline = 0  # a heading directly above the author is a title, of any rank
-    for index, section in enumerate(sections):
-        if section.topic in {"author", "contact"} and not section.body:
-            break  # the next heading is a name
-        if section.level == 1 and section.topic in _STORY_OPENINGS and section.body:
-            break  # the next heading is another section's
+    for index, section in enumerate(takewhile(_may_precede_title, sections)):
         line, rest = _first_line(section)
         if is_byline(line) and section.level != 1:
             if not any(above.body for above in sections[:index]):
@@ -132,6 +129,13 @@ def _candidates(
         if entry[0] >= byline and _is_one_of_several(sections[entry[0]], sections):
             return
         yield entry
+
+
+def _may_precede_title(section: TextSection) -> bool:
+    """A name follows a bare "Contact", and another chapter follows the first."""
+    if not section.body:
+        return section.topic not in {"author", "contact"}
+    return section.level != 1 or section.topic not in _STORY_OPENINGS
 
 
 def names_person(section: TextSection) -> bool:
