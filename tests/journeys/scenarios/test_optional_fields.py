@@ -7,6 +7,7 @@ import pytest
 
 from bot.domain.group.settings import form_values
 from bot.domain.imports.agendas import read_agenda
+from bot.domain.practices.extraction.passages import Passage
 from bot.domain.practices.texts import plain_document
 from bot.playground.schema import choices
 from bot.services import mergers
@@ -15,6 +16,7 @@ from templates.common import forms, prefill
 from templates.group import member_modals
 from templates.group import modals as group_modals
 from templates.imports import agendas as agenda_views
+from templates.imports import passages as passage_views
 from templates.mergers import modals as merger_modals
 from templates.practices import imports as practice_imports
 
@@ -131,6 +133,7 @@ def _built_forms(scene):
     yield agenda_views.edit_modal(
         read_agenda("1. Fees\n2. AOB"), [meeting], sig.id, "a"
     )
+    yield passage_views.checklist(sig.id, [Passage(text="Some text")], {0})
     yield practice_imports.group_modal([sig], document=plain_document("Some text"))
 
 

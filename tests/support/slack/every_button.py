@@ -382,7 +382,7 @@ def _unseen_buttons(sig_id):
         *("form_more", "form_again", "value", "value_again", "value_separate"),
         *("form_choice", "form_discard", "value1", "practice_first_value"),
         *("poll_more", "poll_suggest"),
-        *("practice_back", "practice_more", "practice_to_first"),
+        *("practice_back", "practice_more", "practice_to_first", passages.KEEP_ALL),
         *("practice_compare_before", "practice_compare_after"),
     )
     return (
