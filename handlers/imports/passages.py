@@ -11,7 +11,6 @@ from functools import partial
 
 from slack_sdk.models.views import View
 
-from bot.domain.common.errors import StaleVersionError
 from bot.domain.common.files.documents import Document, TextBlock
 from bot.domain.practices.extraction import case_studies
 from bot.domain.practices.extraction.passages import Passage
@@ -47,10 +46,10 @@ def _key(view_id: str) -> str:
     return f"{passage_views.FORM}@{view_id}"
 
 
-def _stored_document(request: Request) -> Document:
+def _stored_document(request: Request) -> Document | None:
     values = request.read(form_drafts.find, form=_key(request.view["id"]))
     if not values:
-        raise StaleVersionError(passage_views.CLOSED)
+        return None
     blocks, source, omissions = json.loads(values["document"])
     return Document(
         blocks=tuple(TextBlock(**block) for block in blocks),
@@ -61,6 +60,8 @@ def _stored_document(request: Request) -> Document:
 
 def _submit(request: Request) -> View | None:
     document = _stored_document(request)
+    if document is None:
+        return passage_views.expired()
     ticked = passage_views.read_ticked(request.view)
     extraction = case_studies.extract_chosen(document, ticked)
     # Another choice is another draft, so that it overwrites nobody's edits.
@@ -69,6 +70,9 @@ def _submit(request: Request) -> View | None:
 
 def _keep_everything(request: Request) -> None:
     document = _stored_document(request)
+    if document is None:
+        request.update_modal(passage_views.expired())
+        return
     extraction = case_studies.extract_whole(document)
     if view := _short_form(request, document, extraction, document.text):
         request.update_modal(view)

@@ -12,7 +12,7 @@ from bot.domain.practices.extraction.case_studies import CHECKLIST, Extraction
 from bot.domain.practices.extraction.passages import Passage
 from templates.common import forms
 from templates.common.button_values import read_number
-from templates.common.messages import Post, button, paragraph, section
+from templates.common.messages import Post, button, paragraph, section, warning_modal
 from templates.common.words import count
 from templates.imports.uploads import reclassify_button, value_of
 from templates.practices.short_form import credits_note
@@ -20,7 +20,6 @@ from templates.practices.short_form import credits_note
 FORM = "practice_passages"
 CHOOSE = "practice_choose_passages"
 KEEP_ALL = "practice_keep_everything"
-CLOSED = "This list has expired. Please close it and send me the file again."
 # Slack's limit (https://docs.slack.dev/reference/block-kit/block-elements/checkboxes-element).
 _MAX_OPTIONS = 10
 _NAME_LIMIT = 55
@@ -59,6 +58,12 @@ def checklist(
         title="Choose passages",
         submit="Continue",
     )
+
+
+def expired() -> View:
+    """Say that the checklist's document is no longer stored."""
+    text = "This list has expired. Please send me the file again."
+    return warning_modal("Choose passages", text)
 
 
 def read_ticked(view: Mapping[str, Any]) -> list[int]:

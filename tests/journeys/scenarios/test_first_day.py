@@ -455,8 +455,9 @@ def test_long_flyer_in_word_is_shared_whole(day):
 
     day.bruno.upload(day.direct(day.bruno), "flyer.docx", data.getvalue())
     day.bruno.press(
-        day.direct_message(day.bruno, "looks like a practice"), "Check and share"
+        day.direct_message(day.bruno, "looks like a practice"), "Choose passages"
     )
+    day.bruno.press(day.form(day.bruno, "practice_passages"), "Keep everything")
 
     what = field_text(day.form(day.bruno, "practice_idea"), "what")
     assert all(paragraph in what for paragraph in paragraphs)
