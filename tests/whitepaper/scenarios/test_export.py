@@ -272,10 +272,12 @@ def test_export_without_a_format_is_the_pdf(slack, convenor, edition):
     slack.wait_until(lambda: ".pdf" in str([m.files for m in member.direct_messages()]))
 
 
-def test_markdown_comes_with_its_pictures(slack, convenor, edition):
+def test_markdown_comes_with_its_pictures(slack, convenor):
+    edition = documents.build_draft(make_snapshot(), as_of=date(2026, 3, 1)).edition
     with convenor.deps.db.begin() as session:
         picture = Picture(name="map.png", alt="Map", content=b"picture")
-        editions.add_pictures(session, edition.id, [picture])
+        (sig,) = sigs.all_sigs(session)
+        editions.add(session, sig.id, edition, pictures=[picture])
     member = slack.person("UMEMBER")
 
     member.command("/whitepaper", "export md", channel=CHANNEL)
