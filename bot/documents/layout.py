@@ -1,6 +1,8 @@
 """Puts the boxes of a page or slide in reading order, with pdfminer's analysis."""
 
 from collections.abc import Collection, Sequence
+from itertools import pairwise
+from statistics import median
 from typing import NamedTuple
 
 from pdfminer.layout import (
@@ -19,6 +21,8 @@ _SCALE = 800
 _PAGE = (0, 0, _SCALE + 1, _SCALE + 1)
 # pdfminer decides ties by memory address; this makes the order reproducible.
 _TIE_BREAK = 1e-6
+_GAP_TOLERANCE = 1.2
+_MAX_LINE_GAP = 1.3  # lines that are further apart are separate paragraphs
 _MAX_HEADING_GAP = 3.5  # times the heading's height
 
 
@@ -74,7 +78,7 @@ def reading_order(boxes: Sequence[Box], headings: Collection[int] = ()) -> list[
 
 def text_blocks(lines: Sequence[Box]) -> list[list[int]]:
     """Return the lines' indexes, grouped into the blocks of text that they form."""
-    parameters = LAParams()
+    parameters = LAParams(line_margin=_line_margin(lines))
     indexes: dict[LTTextLine, int] = {}
     for at, box in enumerate(_scaled(lines) if lines else ()):
         item = LTTextLineHorizontal(parameters.word_margin)
@@ -82,6 +86,18 @@ def text_blocks(lines: Sequence[Box]) -> list[list[int]]:
         indexes[item] = at
     blocks = LTLayoutContainer(_PAGE).group_textlines(parameters, [*indexes])
     return [[indexes[item] for item in block] for block in blocks]
+
+
+def _line_margin(lines: Sequence[Box]) -> float:
+    """Return the largest gap within a block, relative to the height of a line."""
+    gaps = [
+        (above.bottom - below.top) / max(above.top - above.bottom, 1)
+        for above, below in pairwise(lines)
+        if above.shares_column(below)
+    ]
+    usual = median(gaps or [0]) * _GAP_TOLERANCE
+    default = LAParams().line_margin
+    return usual if default < usual < _MAX_LINE_GAP else default
 
 
 def _scaled(boxes: Sequence[Box]) -> list[Box]:

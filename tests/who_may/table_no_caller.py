@@ -117,6 +117,7 @@ NO_CALLER = {
     "whitepaper.paper_import.bases.rebuild_data": CHECKED,
     "whitepaper.paper_import.bases.exported_drafts": CHECKED,
     "whitepaper.paper_import.bases.erased_fingerprints": CHECKED,
+    "whitepaper.paper_import.bases.named_draft": CHECKED,
     "whitepaper.paper_import.bases.redacted_base": CHECKED,
     "whitepaper.paper_import.plans.checked": CHECKED,
     "whitepaper.paper_import.undo.undo_latest_as": OPERATOR,

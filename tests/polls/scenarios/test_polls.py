@@ -350,7 +350,7 @@ def test_chair_extends_and_cancels_poll(slack, convenor, chair, member):
 
 
 def test_member_cannot_create_poll(slack, member):
-    assert member.command("/meeting", "poll", channel=CHANNEL).ok
+    assert member.command("/meeting", "poll new", channel=CHANNEL).ok
     slack.wait_until(lambda: messages_with(member, CHANNEL, "the chair or secretariat"))
 
     assert member.view is None

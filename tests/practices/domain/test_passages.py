@@ -162,3 +162,57 @@ def test_contact_block_is_left_out_whole():
 
     assert extraction.content.description == BODY
     assert extraction.credit_lines == ["CONTACT ADA EXAMPLE Programme manager"]
+
+
+def test_widely_spaced_columns_are_not_interleaved():
+    def column(x, word):
+        text = f"the {word} column of this page goes on and on and on"
+        return "".join(
+            f"BT /F 10 Tf {x} {700 - 19 * row} Td ({text}) Tj ET " for row in range(12)
+        )
+
+    text = pdf(column(50, "first") + column(295, "other")).text
+
+    assert text.rindex("first") < text.index("other")
+
+
+def test_markup_and_quotations_start_unticked():
+    extras = (
+        "![The screen that the nurses use at night.](a.png)",
+        "<p>The team has written this inside a box.",
+        "> I think that it is the best thing we have done.",
+    )
+    front = "---\ntitle: 'Night nurse'\nurl: https://example.org/a\n---\n"
+    text = story(*map(block, extras)).text
+
+    content = suggested(Document(source=front + text)).content
+
+    assert (content.title, content.links) == ("Night nurse", ())
+    assert content.description.startswith("Solution has step 0")
+
+
+def test_challenge_is_found_without_a_heading():
+    challenge = "Calling an ambulance each time had become too expensive."
+    blocks = (
+        *part("Night"),
+        *part("Day"),
+        block(challenge),
+        *part("Dusk"),
+        *part("Dawn"),
+    )
+
+    assert challenge in suggested(Document(blocks=blocks)).content.description
+
+
+def test_short_result_with_a_figure_gets_its_own_field():
+    content = suggested(story()).content
+
+    assert content.evidence.startswith("Results has step 0")
+    assert "Results has" not in content.description
+
+
+def test_web_address_in_large_type_is_no_title():
+    opening = (block("A night nurse by video", 14, level=2), block(BODY))
+    rest = story(block("www.example.org", 16, level=1)).blocks
+
+    assert suggested(Document(blocks=opening + rest)).content.title == opening[0].text

@@ -220,7 +220,7 @@ def test_long_section_is_sent_as_file(slack, convenor, chair):
         ]
     )
 
-    run_command(slack, chair, "edit introdction", "Did you mean Introduction")
+    run_command(slack, chair, "edit itnroduction", "Did you mean Introduction")
     assert slack.complaints == []
 
 

@@ -19,6 +19,11 @@ _SAME_SIZE = 0.5  # points
 _BODY_SHARE = 0.25
 _MAX_INTERRUPTION = 20  # blocks
 _LINE_LENGTH = 80
+_FRONT_MATTER = re.compile(r"(?s)---\n([a-z_]+:.*?)\n---\n")
+_TITLE_FIELD = re.compile(r"""(?m)^title: *(["']?)(.+)\1 *$""")
+_MARKUP = re.compile(r"(?m)^ *(?:!\[.*\)|\{[%:].*\}|\[comment\]:.*) *$")
+_QUOTATION = re.compile(r"(?m)^ *(?:>|</?[a-z]+[ />]).*(?:\n.+)*")
+_WEBSITE = re.compile(r"(?:[a-z-]+\.){2,}[a-z]+")
 _COPYRIGHT = re.compile(r"(?i)(?:copyright )?©|copyright \d")
 
 
@@ -27,6 +32,7 @@ def with_asides(blocks: Sequence[TextBlock]) -> list[TextBlock]:
     tagged = sum(len(block.text) for block in blocks if block.is_aside)
     if tagged > sum(len(block.text) for block in blocks) / 2:  # the tags are wrong
         blocks = [replace(block, is_aside=False) for block in blocks]
+    blocks = _without_website_title(blocks)
     size = max(_body_sizes(blocks))
     body = _phrases(" ".join(block.text for block in blocks if block.size <= size))
 
@@ -72,6 +78,31 @@ def with_subheadings(blocks: Sequence[TextBlock]) -> list[TextBlock]:
         return block
 
     return [*map(ranked, blocks)]
+
+
+def split_markup(source: str, *, quotes: bool) -> tuple[str, list[list[str]]]:
+    """Take out Markdown's front matter and images; ``quotes`` includes HTML blocks."""
+    asides = []
+    if front := _FRONT_MATTER.match(source):
+        title = _TITLE_FIELD.search(front[1])
+        source = (f"# {title[2]}\n\n" if title else "") + source[front.end() :]
+        asides.append(_TITLE_FIELD.sub("", front[1]).strip().split("\n"))
+    for pattern in (_MARKUP, _QUOTATION) if quotes else (_MARKUP,):
+        asides += [found.strip().split("\n") for found in pattern.findall(source)]
+        source = pattern.sub("", source)
+    return source, asides
+
+
+def _without_website_title(blocks: Sequence[TextBlock]) -> Sequence[TextBlock]:
+    """If the largest type is a web address, let an opening heading be the title."""
+    top = [block for block in blocks if block.level == 1]
+    if not top or not all(_WEBSITE.fullmatch(block.text) for block in top):
+        return blocks
+    first, *others = (
+        _aside(replace(block, level=0)) if block.level == 1 else block
+        for block in blocks
+    )
+    return [replace(first, level=min(first.level, 1)), *others]
 
 
 def _is_furniture(text: str) -> bool:

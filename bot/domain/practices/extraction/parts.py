@@ -8,6 +8,7 @@ from bot.domain.common.files.documents import Document
 from bot.domain.common.text import normalise_line
 from bot.domain.practices.extraction import facts
 from bot.domain.practices.extraction.asides import (
+    split_markup,
     with_asides,
     with_sidebars,
     with_subheadings,
@@ -60,8 +61,8 @@ def document_parts(document: Document, *, sidebars: bool = False) -> TextParts:
     if sidebars:
         blocks = with_sidebars(blocks)
     main = tuple(block for block in blocks if not block.is_aside)
-    parts = text_parts(text_of(Document(blocks=main, source=document.source)))
-    asides = []
+    source, asides = split_markup(document.source, quotes=sidebars)
+    parts = text_parts(text_of(Document(blocks=main, source=source)))
     for is_aside, run in groupby(blocks, lambda block: block.is_aside):
         if is_aside:
             lines = (normalise_line(block.text) for block in run)

@@ -1,13 +1,18 @@
 """Suggests about a page of passages: the challenge, the approach and the results."""
 
+import re
 from collections.abc import Sequence
 
 from bot.domain.common.sentences import split
 from bot.domain.practices.extraction import sentences
 from bot.domain.practices.extraction.passages import Passage
+from bot.domain.practices.validation import LIMITS
 
 # About a page of the paper. A selection that stops short of it has about 400 words.
 PAGE_WORDS = 450
+_PROBLEM = re.compile(
+    r"\b(?:challenges|problems?|difficult|expensive|struggl\w+|lack(?:ed)?|outdated)\b"
+)
 
 
 def suggest_passages(passages: Sequence[Passage]) -> set[int]:
@@ -25,7 +30,10 @@ def suggest_passages(passages: Sequence[Passage]) -> set[int]:
     problem = [at for at in about("problem") if at in early]
     context = about("background") if problem else about("background", "opening", "")
     context = [at for at in context[:1] if at in early]
-    results = about("evidence") or _likely_results(prose, about("", "what"))
+    problem = problem or _likely_problem(prose, about("", "opening"), early)
+    results = _quotable(prose, about("evidence")) or _likely_results(
+        prose, about("", "what")
+    )
     start = min(problem or context, default=-1)
     unnamed = [at for at in about("", "opening") if at > start]
     # The first passage under each heading tells more than all of the first section.
@@ -40,6 +48,22 @@ def suggest_passages(passages: Sequence[Passage]) -> set[int]:
     others = [at for at in unnamed if at < end and prose[at].heading]
     _fill(chosen, [about("transfer"), about("difficulties"), others], passages)
     return chosen
+
+
+def _likely_problem(
+    prose: dict[int, Passage], indexes: Sequence[int], early: Sequence[int]
+) -> list[int]:
+    """Return the first early passage that speaks of a problem, if any does."""
+    return [at for at in indexes if at in early and _PROBLEM.search(prose[at].text)][:1]
+
+
+def _quotable(prose: dict[int, Passage], results: list[int]) -> list[int]:
+    """Prefer an opening result with a figure that fits the paper's results box."""
+    for at in results[:2]:
+        text = prose[at].text
+        if len(text) <= LIMITS["evidence"] and sentences.has_figure(text):
+            return [at]
+    return results
 
 
 def _likely_results(prose: dict[int, Passage], indexes: Sequence[int]) -> list[int]:

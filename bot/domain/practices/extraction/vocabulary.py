@@ -198,7 +198,7 @@ _HINTS = {
     "aside": re.compile(r"^about (?!the|this)|acknowledg|disclaimer|copyright"),
     "opening": re.compile(r"^about|introduction|summary|^overview|abstract|glance"),
     "plan": re.compile(r"\b(?:future|next|ahead)\b"),
-    "transfer": re.compile(r"\b(?:lessons?|advice)\b"),
+    "transfer": re.compile(r"\b(?:lessons?|advice|retrospective|feedback)\b"),
     "evidence": re.compile(r"^after |\b(?:result|benefit|outcome|impact|saving)s?\b"),
     "problem": re.compile(r"^before |\b(?:challenge|problem)s?\b"),
     "what": re.compile(r"^during |\b(?:solution|approach|methods?|(?:we|you) do)\b"),
