@@ -216,3 +216,33 @@ def test_web_address_in_large_type_is_no_title():
     rest = story(block("www.example.org", 16, level=1)).blocks
 
     assert suggested(Document(blocks=opening + rest)).content.title == opening[0].text
+
+
+def test_one_adjective_in_a_long_text_is_no_country():
+    opening = block("An Italian nurse had the idea on a long night.")
+
+    assert not suggested(Document(blocks=(opening, *story().blocks))).content.country
+
+
+def test_centred_bullet_does_not_split_its_sentence():
+    document = story(
+        block(f"{BODY} She answers all the calls that"), block("come in.", depth=1)
+    )
+
+    assert "calls that come in." in suggested(document).content.description
+
+
+def test_excerpt_of_long_results_is_left_to_the_author():
+    content = extract_chosen(story(), range(12)).content
+
+    assert not content.evidence
+    assert "Results has step 3" in content.description
+
+
+def test_own_headings_give_way_to_the_papers_labels():
+    blocks = (*part("The challenges in night care"), *part("Calling by video"))
+
+    content = suggested(Document(blocks=blocks)).content
+
+    assert content.problem.startswith("The challenges in night care has step 0")
+    assert content.description.startswith("Calling by video has step 0")

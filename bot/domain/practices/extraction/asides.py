@@ -21,7 +21,9 @@ _MAX_INTERRUPTION = 20  # blocks
 _LINE_LENGTH = 80
 _FRONT_MATTER = re.compile(r"(?s)---\n([a-z_]+:.*?)\n---\n")
 _TITLE_FIELD = re.compile(r"""(?m)^title: *(["']?)(.+)\1 *$""")
-_MARKUP = re.compile(r"(?m)^ *(?:!\[.*\)|\{[%:].*\}|\[comment\]:.*) *$")
+_MARKUP = re.compile(
+    r"(?m)^ *(?:!\[[^]\n]*\]\([^)\n]*\)(?:\{:.*?\})?|\{[%:].*\} *$|\[comment\]:.*)"
+)
 _QUOTATION = re.compile(r"(?m)^ *(?:>|</?[a-z]+[ />]).*(?:\n.+)*")
 _WEBSITE = re.compile(r"(?:[a-z-]+\.){2,}[a-z]+")
 _COPYRIGHT = re.compile(r"(?i)(?:copyright )?©|copyright \d")
@@ -143,7 +145,14 @@ def _rejoined(blocks: Sequence[TextBlock]) -> list[TextBlock]:
 
 def _start_of_sentence(block: TextBlock, before: Sequence[TextBlock]) -> int | None:
     """Return the index of the paragraph that a block continues, skipping asides."""
-    if block.is_aside or block.level or block.depth or not block.text[:1].isalnum():
+    # A bullet that is centred on its paragraph seems to start the second line.
+    is_item = block.depth and not (
+        block.text[:1].islower()
+        and before
+        and not before[-1].depth
+        and is_finished(block.text)
+    )
+    if block.is_aside or block.level or is_item or not block.text[:1].isalnum():
         return None
     for distance, other in enumerate(reversed(before[-_MAX_INTERRUPTION:]), start=1):
         if other.level and other.size >= block.size and not other.is_aside:

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
-from itertools import groupby
+from itertools import groupby, takewhile
 
 from bot.domain.common.files.documents import cells_of
 from bot.domain.common.personal_data.contact_details import contact_details
@@ -14,6 +14,7 @@ from bot.domain.practices.extraction.tables import ROW_LEVEL
 from bot.domain.practices.extraction.vocabulary import part_of_story
 
 _STORY = {"problem", "what", "evidence", "difficulties", "transfer"}
+_CHALLENGE = {"background", "problem"}
 _MIN_SENTENCE_WORDS = 5
 # Anything shorter is listed together with other fragments, unless it is a sentence.
 _MIN_WORDS = 25
@@ -80,15 +81,26 @@ def passages_of(parts: TextParts) -> list[Passage]:
 
 
 def as_sections(passages: Iterable[Passage]) -> list[TextSection]:
-    """Put passages back under their headings."""
-    sections = []
-    for section, run in groupby(passages, lambda passage: passage.section):
+    """Put passages back under their headings; the opening ones are the challenge."""
+    chosen = [*passages]
+    parts = [passage.part for passage in chosen if passage.section]
+    opening = [*takewhile({"", "opening", "background"}.__contains__, parts)]
+    has_problem = parts[len(opening) :][:1] == ["problem"]
+    leading = chosen[: len(opening) + 1] if has_problem and not opening[1:] else []
+    sections: list[TextSection] = []
+    for section, run in groupby(chosen, lambda passage: passage.section):
         lines = []
         for passage in run:
             if passage.subheading and passage.subheading not in lines:
                 lines += [passage.subheading, ""]
             lines += [*passage.text.split("\n"), ""]
-        sections.append(replace(section or TextSection(), lines=lines, gap="\n\n"))
+        rebuilt = replace(section or TextSection(), lines=lines, gap="\n\n")
+        if any(passage.section is section for passage in leading):
+            rebuilt = replace(rebuilt, topic="problem", heading="")
+        elif sections and all(each.topic in _CHALLENGE for each in sections):
+            # The paper's own label for the approach takes this heading's place.
+            rebuilt = rebuilt if rebuilt.topic else replace(rebuilt, heading="")
+        sections.append(rebuilt)
     return sections
 
 
@@ -161,7 +173,7 @@ def _is_prose(text: str) -> bool:
         return False
     if lines[0][-1].isalpha() and not is_item(lines[0]):
         return False  # it breaks off
-    is_list = sum(map(is_item, lines)) > 1
+    is_list = sum(map(is_item, lines)) > 1 or (is_item(text) and ". " in text[3:])
     is_whole = is_list or is_finished(lines[-1])
     return is_whole and not (_NOT_THE_STORY.search(text) or contact_details(text))
 

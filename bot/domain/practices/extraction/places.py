@@ -49,6 +49,7 @@ _AREA = re.compile(
     r"(?:region|city|town|county|district|province|ville|ciudad) (?:of|de)"
     r"|in (?:the|der|rural|central|(?:north|south|east|west)\w*)"
 )
+_LONG_TEXT = 3000
 _SEARCH_LIMIT = 20_000
 
 
@@ -74,6 +75,8 @@ def find(title: str, sections: Sequence[TextSection]) -> tuple[str | None, str |
     parts = split(as_text(sections)[:_SEARCH_LIMIT])
     own_text = "\n".join(part for part in parts if not sentences.cites(part))
     mentions = [*_mentions(title, 2), *_mentions(own_text, 1, is_prose=True)]
+    if len(own_text) > _LONG_TEXT and sum(m.weight for m in mentions) <= _MIN_WEIGHT:
+        mentions = []  # such as one "Italian astronaut" in several pages
     country = min(
         stated,
         default=_winner((mention.country, mention.weight) for mention in mentions),

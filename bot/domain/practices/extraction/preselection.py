@@ -8,8 +8,13 @@ from bot.domain.practices.extraction import sentences
 from bot.domain.practices.extraction.passages import Passage
 from bot.domain.practices.validation import LIMITS
 
-# About a page of the paper. A selection that stops short of it has about 400 words.
+# About a page of the paper.
 PAGE_WORDS = 450
+_TARGET_WORDS = 380
+_CHALLENGE_WORDS = 70
+_APPROACH_WORDS = 150
+_RESULT_WORDS = 60
+_OVERRUN = 130
 _PROBLEM = re.compile(
     r"\b(?:challenges|problems?|difficult|expensive|struggl\w+|lack(?:ed)?|outdated)\b"
 )
@@ -18,7 +23,7 @@ _PROBLEM = re.compile(
 def suggest_passages(passages: Sequence[Passage]) -> set[int]:
     """Return the indexes of the passages that start ticked.
 
-    The parts of the story take turns, each from its beginning, until the page is full.
+    Each part of the story is taken from its beginning, so that it reads without a gap.
     """
     prose = {at: passage for at, passage in enumerate(passages) if passage.is_prose}
 
@@ -27,27 +32,19 @@ def suggest_passages(passages: Sequence[Passage]) -> set[int]:
 
     # Further down, a "challenge" is one that came up along the way.
     early = [*prose][: len(prose) // 2 + 1]
+    unnamed = about("", "opening")
+    context = about("background", "opening", "")[:1]
     problem = [at for at in about("problem") if at in early]
-    context = about("background") if problem else about("background", "opening", "")
-    context = [at for at in context[:1] if at in early]
-    problem = problem or _likely_problem(prose, about("", "opening"), early)
-    results = _quotable(prose, about("evidence")) or _likely_results(
-        prose, about("", "what")
-    )
-    start = min(problem or context, default=-1)
-    unnamed = [at for at in about("", "opening") if at > start]
-    # The first passage under each heading tells more than all of the first section.
-    unnamed.sort(key=lambda at: passages[at - 1].section is passages[at].section)
-    approach = about("what") or unnamed or about("opening", "")
-    chosen = {at for queue in (problem, context, results) for at in queue[:1]}
-    chosen.update([at for at in approach if at not in chosen][:1])
-    lessons = about("transfer")[:1] + about("difficulties")[:1]
-    _fill(chosen, [approach, results, lessons, problem], passages)
-    # What follows the results under an unknown heading is often an advertisement.
-    end = max(about("evidence"), default=len(passages))
-    others = [at for at in unnamed if at < end and prose[at].heading]
-    _fill(chosen, [about("transfer"), about("difficulties"), others], passages)
-    return chosen
+    problem = problem or _likely_problem(prose, unnamed, early)
+    chosen = {at for at in context if at in early}
+    chosen.update(_opening(problem, prose, _CHALLENGE_WORDS))
+    later = [at for at in unnamed if at > max(chosen, default=-1)]
+    results = [at for at in about("evidence") if prose[at].words < _TARGET_WORDS / 2]
+    results = _quotable(prose, results) or _likely_results(prose, about("", "what"))
+    chosen.update(_opening(results, prose, _RESULT_WORDS))
+    approach = [at for at in about("what") or later or unnamed if at not in chosen]
+    room = _TARGET_WORDS - sum(prose[at].words for at in chosen)
+    return chosen.union(_opening(approach, prose, max(room, _APPROACH_WORDS)))
 
 
 def _likely_problem(
@@ -76,15 +73,14 @@ def _likely_results(prose: dict[int, Passage], indexes: Sequence[int]) -> list[i
     return sorted(filter(scores.get, scores), key=lambda at: -scores[at])[:1]
 
 
-def _fill(
-    chosen: set[int], queues: Sequence[list[int]], passages: Sequence[Passage]
-) -> None:
-    """Add from each queue in turn, until its next passage would not fit."""
-    turns = [iter(queue) for queue in queues]
-    while turns:
-        queue = turns.pop(0)
-        at = next((at for at in queue if at not in chosen), None)
-        room = PAGE_WORDS - sum(passages[index].words for index in chosen)
-        if at is not None and passages[at].words <= room:
-            chosen.add(at)
-            turns.append(queue)
+def _opening(
+    indexes: Sequence[int], prose: dict[int, Passage], words: int
+) -> list[int]:
+    """Return the first passages, up to the one that reaches a number of words."""
+    taken = []
+    for at in indexes:
+        if words <= 0 or (taken and prose[at].words > words + _OVERRUN):
+            break
+        taken.append(at)
+        words -= prose[at].words
+    return taken

@@ -196,7 +196,7 @@ _PHRASES = {
 # Words that hint at a heading's place in a story: enough for a tick, not for a field.
 _HINTS = {
     "aside": re.compile(r"^about (?!the|this)|acknowledg|disclaimer|copyright"),
-    "opening": re.compile(r"^about|introduction|summary|^overview|abstract|glance"),
+    "opening": re.compile(r"^about|^intro|summary|^overview|abstract|glance"),
     "plan": re.compile(r"\b(?:future|next|ahead)\b"),
     "transfer": re.compile(r"\b(?:lessons?|advice|retrospective|feedback)\b"),
     "evidence": re.compile(r"^after |\b(?:result|benefit|outcome|impact|saving)s?\b"),
@@ -251,7 +251,7 @@ def part_of_story(heading: str, topic: str) -> str:
     """Guess what a section is about, where its ``topic`` is unknown or broad."""
     if topic not in {"", "kind", "what", "other"}:
         return topic
-    words = _words(heading)
+    words = _words(heading) if len(heading) <= _MAX_HEADING_LENGTH else ""
     hinted = (part for part, hint in _HINTS.items() if hint.search(words))
     return next(hinted, "" if topic == "kind" else topic)
 
