@@ -1,7 +1,7 @@
 """Puts the boxes of a page or slide in reading order, with pdfminer's analysis."""
 
 from collections.abc import Collection, Sequence
-from itertools import pairwise
+from itertools import combinations, pairwise
 from statistics import median
 from typing import NamedTuple
 
@@ -73,7 +73,25 @@ def reading_order(boxes: Sequence[Box], headings: Collection[int] = ()) -> list[
                 groups[at] += groups.pop(below)
     members = [*groups.values()]
     outlines = [Box.around([boxes[at] for at in group]) for group in members]
-    return [at for index in _analyse(outlines) for at in members[index]]
+    order = _analyse(outlines)
+    if len(order) <= _MAX_BOXES:
+        order = _left_column_first(order, outlines)
+    return [at for index in order for at in members[index]]
+
+
+def _left_column_first(order: list[int], boxes: Sequence[Box]) -> list[int]:
+    """Swap two columns if pdfminer has attached the right one to the title."""
+    for start, middle in combinations(range(len(order)), 2):
+        right = boxes[order[start]]
+        left = boxes[order[middle]]
+        if abs(left.top - right.top) > 1:
+            continue
+        if all(boxes[at].left >= left.right for at in order[start:middle]):
+            end = middle
+            while end < len(order) and boxes[order[end]].right <= right.left:
+                end += 1
+            return order[:start] + order[middle:end] + order[start:middle] + order[end:]
+    return order
 
 
 def text_blocks(lines: Sequence[Box]) -> list[list[int]]:

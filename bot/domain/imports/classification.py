@@ -41,7 +41,8 @@ def classify_prose(name: str, text: str, *, notes: float) -> ContentKind | None:
 
     ``notes`` scores its resemblance to meeting notes, from 0 to 1.
     """
-    if notes >= NOTES_THRESHOLD:
+    is_declared = "case study" in text[:_HEAD].lower() and is_case_study(text)
+    if notes >= NOTES_THRESHOLD and not is_declared:
         return ContentKind.NOTES
     if name and _PAPER.search(f"{name} {text[:_HEAD]}"):
         return ContentKind.PAPER

@@ -3,7 +3,10 @@
 import pytest
 
 from bot.documents import read_document
+from bot.documents.layout import Box, reading_order
+from bot.domain.common.files.content import ContentKind
 from bot.domain.common.files.documents import Document, TextBlock
+from bot.domain.imports.classification import classify_prose
 from bot.domain.practices.extraction import extract_practice
 from bot.domain.practices.extraction.case_studies import (
     extract_body,
@@ -232,11 +235,35 @@ def test_centred_bullet_does_not_split_its_sentence():
     assert "calls that come in." in suggested(document).content.description
 
 
-def test_excerpt_of_long_results_is_left_to_the_author():
-    content = extract_chosen(story(), range(12)).content
+def test_run_in_headings_divide_the_text():
+    labels = ("Background", "Methods", "Results")
+    document = Document(blocks=tuple(block(f"{each}. {BODY}") for each in labels))
 
-    assert not content.evidence
-    assert "Results has step 3" in content.description
+    content = extract_body(document).content
+
+    assert content.problem == content.evidence == BODY
+
+
+def test_case_study_with_participants_is_not_taken_for_notes():
+    text = f"Case study\n\n{story().text}"
+
+    assert classify_prose("a.pdf", text, notes=0.6) is ContentKind.PRACTICE
+
+
+def test_short_right_column_follows_the_left_one():
+    title, left, right = (
+        Box(0, 700, 400, 780),
+        Box(0, 200, 190, 690),
+        Box(200, 600, 400, 690),
+    )
+
+    assert reading_order([title, left, right]) == [0, 1, 2]
+
+
+def test_large_figure_stays_with_its_sentence():
+    document = Document(blocks=(block(BODY), block("300+", 23), block("GPs use it.")))
+
+    assert "300+ GPs use it." in extract_body(document).content.description
 
 
 def test_own_headings_give_way_to_the_papers_labels():

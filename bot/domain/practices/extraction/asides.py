@@ -11,6 +11,7 @@ from bot.domain.practices.extraction.covers import breaks_off, is_masthead
 from bot.domain.practices.extraction.sentences import is_finished
 from bot.domain.practices.extraction.vocabulary import topic_of
 
+_LABEL_WORDS = 2
 _PHRASE_WORDS = 4
 _MIN_QUOTE_PHRASES = 4
 _REPEATED_SHARE = 0.7
@@ -82,6 +83,19 @@ def with_subheadings(blocks: Sequence[TextBlock]) -> list[TextBlock]:
     return [*map(ranked, blocks)]
 
 
+def with_run_in_headings(blocks: Sequence[TextBlock]) -> list[TextBlock]:
+    """Split "Results. It worked." into a heading and its text, if that is the style."""
+    divided = []
+    for block in blocks:
+        label, _, text = block.text.partition(". ")
+        is_label = text and len(label.split()) <= _LABEL_WORDS and topic_of(label)
+        if is_label and not (block.level or block.depth or block.is_row):
+            divided += [replace(block, text=label, level=2), replace(block, text=text)]
+        else:
+            divided.append(block)
+    return divided if len(divided) > len(blocks) + 1 else [*blocks]
+
+
 def split_markup(source: str, *, quotes: bool) -> tuple[str, list[list[str]]]:
     """Take out Markdown's front matter and images; ``quotes`` includes HTML blocks."""
     asides = []
@@ -136,11 +150,19 @@ def _rejoined(blocks: Sequence[TextBlock]) -> list[TextBlock]:
     joined: list[TextBlock] = []
     for block in blocks:
         at = _start_of_sentence(block, joined)
-        if at is None:
+        if joined and _is_lead_figure(joined[-1], block):
+            joined[-1] = replace(block, text=f"{joined[-1].text} {block.text}")
+        elif at is None:
             joined.append(block)
         else:
             joined[at] = replace(joined[at], text=f"{joined[at].text} {block.text}")
     return joined
+
+
+def _is_lead_figure(above: TextBlock, block: TextBlock) -> bool:
+    """Whether a sentence starts with a figure in large type, as on a flyer."""
+    is_figure = re.fullmatch(r"\d[\d,.]*[+%]", above.text) and above.size > block.size
+    return bool(is_figure) and is_finished(block.text) and not block.level
 
 
 def _start_of_sentence(block: TextBlock, before: Sequence[TextBlock]) -> int | None:

@@ -5,7 +5,6 @@ from dataclasses import dataclass, replace
 
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.files.documents import Document
-from bot.domain.common.sentences import split
 from bot.domain.practices.content import PracticeContent
 from bot.domain.practices.extraction import facts
 from bot.domain.practices.extraction.outline import TextSection
@@ -71,12 +70,7 @@ def extract_chosen(document: Document, indexes: Collection[int]) -> Extraction:
     labelled = [section for section in parts.sections if section.topic == "link"]
     parts = replace(parts, links=facts.links(labelled + sections))
     omitted = [passages[at] for at in passages if at not in indexes]
-    content = practice_of(parts, sections)
-    if content.evidence and split(content.evidence)[0] in content.description:
-        content = replace(
-            content, evidence=""
-        )  # an excerpt of longer results is a guess
-    return Extraction(content, parts.credit_lines, omitted=omitted)
+    return Extraction(practice_of(parts, sections), parts.credit_lines, omitted=omitted)
 
 
 def _passages(document: Document, whole: TextParts) -> list[Passage]:

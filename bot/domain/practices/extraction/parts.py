@@ -1,5 +1,6 @@
 """Splits a text or a document into its title, credits, sections and asides."""
 
+import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from itertools import groupby
@@ -10,6 +11,7 @@ from bot.domain.practices.extraction import facts
 from bot.domain.practices.extraction.asides import (
     split_markup,
     with_asides,
+    with_run_in_headings,
     with_sidebars,
     with_subheadings,
 )
@@ -57,7 +59,7 @@ def text_parts(text: str, *, known_title: str | None = None) -> TextParts:
 
 def document_parts(document: Document, *, sidebars: bool = False) -> TextParts:
     """Split a document by the roles of its blocks; ``sidebars`` count as asides."""
-    blocks = with_subheadings(with_asides(document.blocks))
+    blocks = with_run_in_headings(with_subheadings(with_asides(document.blocks)))
     if sidebars:
         blocks = with_sidebars(blocks)
     main = tuple(block for block in blocks if not block.is_aside)
@@ -69,7 +71,9 @@ def document_parts(document: Document, *, sidebars: bool = False) -> TextParts:
             asides.append([line for line in lines if any(map(str.isalnum, line))])
     if parts.title and is_unsure(parts.title, blocks):
         return replace(parts, title="", asides=[[parts.title], *asides])
-    return replace(parts, asides=asides)
+    # What follows "Case study:" may start in lower case.
+    title = re.sub(r"^[a-z]+(?= )", lambda word: word[0].capitalize(), parts.title)
+    return replace(parts, title=title, asides=asides)
 
 
 def _with_difficulties(sections: Sequence[TextSection]) -> Iterator[TextSection]:

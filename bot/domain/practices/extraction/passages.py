@@ -121,13 +121,15 @@ def _pieces(section: TextSection, part: str, *, is_caption: bool) -> Iterator[Pa
     section = replace(section, level=min(section.level, ROW_LEVEL))
     subheading = ""
     for at, text in enumerate(texts):
+        # A list without a heading or a lead-in is the rest of another one.
+        is_orphan = not (at or section.heading) and is_item(text)
         if is_text[at]:
             yield Passage(
                 text=text,
                 section=section,
                 subheading=subheading,
                 part=part,
-                is_prose=is_answer or _is_prose(text),
+                is_prose=is_answer or (_is_prose(text) and not is_orphan),
             )
         elif text in section.subheadings and any(is_text[at + 1 : at + 2]):
             subheading = text
@@ -174,7 +176,7 @@ def _is_prose(text: str) -> bool:
     if lines[0][-1].isalpha() and not is_item(lines[0]):
         return False  # it breaks off
     is_list = sum(map(is_item, lines)) > 1 or (is_item(text) and ". " in text[3:])
-    is_whole = is_list or is_finished(lines[-1])
+    is_whole = (is_list and not text.endswith(":")) or is_finished(lines[-1])
     return is_whole and not (_NOT_THE_STORY.search(text) or contact_details(text))
 
 

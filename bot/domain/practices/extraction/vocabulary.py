@@ -195,7 +195,7 @@ _PHRASES = {
 }
 # Words that hint at a heading's place in a story: enough for a tick, not for a field.
 _HINTS = {
-    "aside": re.compile(r"^about (?!the|this)|acknowledg|disclaimer|copyright"),
+    "aside": re.compile(r"^about (?!the|this)|^award|acknowledg|disclaimer|copyright"),
     "opening": re.compile(r"^about|^intro|summary|^overview|abstract|glance"),
     "plan": re.compile(r"\b(?:future|next|ahead)\b"),
     "transfer": re.compile(r"\b(?:lessons?|advice|retrospective|feedback)\b"),
