@@ -76,7 +76,25 @@ def reading_order(boxes: Sequence[Box], headings: Collection[int] = ()) -> list[
     order = _analyse(outlines)
     if len(order) <= _MAX_BOXES:
         order = _left_column_first(order, outlines)
+        starts = {at for at in headings if _starts_band(boxes[at], boxes)}
+        bands = [outlines[at].top for at in order if starts.intersection(members[at])]
+        order.sort(key=lambda at: sum(top >= outlines[at].top for top in bands))
     return [at for index in order for at in members[index]]
+
+
+def _starts_band(heading: Box, boxes: Sequence[Box]) -> bool:
+    """Whether a heading has the page's width to itself, above boxes side by side."""
+    height = heading.top - heading.bottom
+    others = [
+        box for box in boxes if box != heading and box.bottom < heading.top + height
+    ]
+    if any(box.top > heading.bottom for box in others):
+        return False
+    row = sorted(others, key=lambda box: -box.top)[:2]
+    return any(
+        first.top - second.top < height / 2 and not first.shares_column(second)
+        for first, second in pairwise(row)
+    )
 
 
 def _left_column_first(order: list[int], boxes: Sequence[Box]) -> list[int]:

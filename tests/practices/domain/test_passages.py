@@ -273,3 +273,12 @@ def test_own_headings_give_way_to_the_papers_labels():
 
     assert content.problem.startswith("The challenges in night care has step 0")
     assert content.description.startswith("Calling by video has step 0")
+
+
+def test_grid_is_read_heading_by_heading():
+    boxes = []
+    for top in (700, 560, 420):
+        cells = (Box(left, top - 120, left + 150, top - 20) for left in (0, 300))
+        boxes += [Box(0, top - 10, 80, top), *cells]
+
+    assert reading_order(boxes, headings=(0, 3, 6)) == [*range(9)]

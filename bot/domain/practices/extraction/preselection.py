@@ -14,6 +14,7 @@ _TARGET_WORDS = 380
 _CHALLENGE_WORDS = 70
 _APPROACH_WORDS = 150
 _RESULT_WORDS = 60
+_SUBTITLE_WORDS = 25
 _OVERRUN = 130
 _PROBLEM = re.compile(
     r"\b(?:challenges|problems?|difficult|expensive|struggl\w+|lack(?:ed)?|outdated)\b"
@@ -33,7 +34,8 @@ def suggest_passages(passages: Sequence[Passage]) -> set[int]:
     # Further down, a "challenge" is one that came up along the way.
     early = [*prose][: len(prose) // 2 + 1]
     unnamed = about("", "opening")
-    context = about("background", "opening", "")[:1]
+    openings = about("background", "opening", "")
+    context = [at for at in openings if prose[at].words > _SUBTITLE_WORDS][:1]
     problem = [at for at in about("problem") if at in early]
     problem = problem or _likely_problem(prose, unnamed, early)
     chosen = {at for at in context if at in early}
