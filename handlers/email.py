@@ -24,12 +24,14 @@ def mail_command(request: Request, _: str) -> None:
 
 
 def invite_command(request: Request, text: str) -> None:
-    """Open the form for someone without Slack, with the typed address."""
-    address, _, unused = text.partition(" ")
+    """Open the form for someone without Slack, with the typed name and address."""
+    words = text.split() or [""]
+    at = next((at for at, word in enumerate(words) if "@" in word), 0)
+    name = " ".join(words[:at]).rstrip(",:")
     request.require(Permission.MANAGE_MEMBERS)
     _require_mail(request)
-    _open_invitation(request, address.rstrip(",;."))
-    request.report_unused(unused)
+    _open_invitation(request, words[at].strip("<>(),;."), name)
+    request.report_unused(" ".join(words[at + 1 :]))
 
 
 def _open(request: Request) -> None:
@@ -42,10 +44,12 @@ def _open(request: Request) -> None:
         _open_invitation(request)
 
 
-def _open_invitation(request: Request, address: str = "") -> None:
+def _open_invitation(request: Request, address: str = "", name: str = "") -> None:
     if clusters := request.read(members.role_form, user_id="").clusters:
         request.open_modal(
-            subscription_views.other_form(request.new_modal_state(), clusters, address)
+            subscription_views.other_form(
+                request.new_modal_state(), clusters, address, name
+            )
         )
     else:
         raise NotFoundError("Please add their cluster first with `/sig clusters add`.")

@@ -23,7 +23,9 @@ _COMMANDS = (
     Command(
         "/sig invite-by-email",
         handler=email_handlers.invite_command,
-        wordings=[Wording("invite, add", r"\S*\w@", after="mail")],
+        wordings=[
+            Wording("invite, add", r"(?:(?-i:[^\sa-z<])\S* ){,3}\S*\w@", after="mail")
+        ],
     ),
 )
 

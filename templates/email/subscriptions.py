@@ -72,12 +72,21 @@ def own_form(state: RecordModalState) -> View:
 
 
 def other_form(
-    state: RecordModalState, clusters: Sequence[Cluster], address: str = ""
+    state: RecordModalState,
+    clusters: Sequence[Cluster],
+    address: str = "",
+    name: str = "",
 ) -> View:
     """Return the modal for adding a cluster representative who uses email."""
     names = {c.key: c.name for c in clusters}
     blocks = (
-        forms.text("name", "Name or role", None, limit=NAME_LIMIT, required=True),
+        forms.text(
+            "name",
+            "Name or role",
+            name[:NAME_LIMIT] or None,
+            limit=NAME_LIMIT,
+            required=True,
+        ),
         forms.menu("cluster", "Cluster", names, None, required=True),
         _address(address[:EMAIL_LIMIT] or None),
     )

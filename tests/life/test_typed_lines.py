@@ -67,3 +67,10 @@ def test_named_role_is_preselected(group):
     chair = group.chair.type(f"/sig make {group.member.name} editor").press("Yes")
 
     assert read_values(chair.client.view)["role"] == "editor"
+
+
+def test_name_and_address_fill_in_the_invitation(group):
+    chair = group.chair.type("/sig add Ada Example ada@example.org")
+
+    values = read_values(chair.client.view)
+    assert (values["name"], values["email"]) == ("Ada Example", "ada@example.org")

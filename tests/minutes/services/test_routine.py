@@ -254,6 +254,7 @@ def test_save_asks_about_a_members_deadline_in_other_words(group):
         "-> Piet: foresee a sandwich lunch (deadline 5/03)": 1,
         "- contact with the port - Piet, deadline 15.03": 1,
         "It is late. Agreed Lisbon leads the bid.": 1,
+        "- Piet checks if Porto can be the pilot site (before 1 June)": 1,
         "Piet is away until 15 March.": 0,
         "Piet said that bids must arrive by 15 March.": 0,
         "The group will meet on 8 March.": 0,
@@ -285,3 +286,16 @@ def test_notes_without_an_agenda_are_not_other_business(group):
 @pytest.mark.parametrize("comment", ["Booked on Monday", "sent", "OK", "It is ready"])
 def test_comment_that_may_report_completion_is_a_question(group, comment):
     assert ":grey_question:" in shown(group.preview(2, filled_in(group, "", comment)))
+
+
+def test_list_of_finished_numbers_makes_no_new_action(group):
+    draft = group.preview(2, f"{NOTES}Actions: A-1 done, A-2 done, photos all in").draft
+
+    assert [item.is_done for item in draft.items] == [True, True]
+
+
+def test_speakers_are_offered_as_present(group):
+    cases = {"Piet explained the plan.": ("pt",), "We asked whether Piet agreed.": ()}
+    for text, clusters in cases.items():
+        expected = group.preview(2, f"{text}\nDecision: Buy a van").draft.expected
+        assert expected.present[:1] == clusters

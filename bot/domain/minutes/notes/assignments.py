@@ -85,7 +85,8 @@ def has_owner_and_deadline(sentence: str, reader: ActionReader) -> bool:
     """Whether a sentence gives a member a deadline, as in "Jo books it by 3 May"."""
     if not reader.people.has_group or not mentions(_DEADLINE, sentence):
         return False
-    if is_announcement(sentence) or mentions(_NO_TASK, sentence):
+    main = re.split(r" (?:if|whether) ", sentence)[0]
+    if is_announcement(main) or mentions(_NO_TASK, main):
         return False
     action = reader.read(sentence)
     is_ahead = action.due is not None and action.due > reader.held_on

@@ -240,7 +240,14 @@ class ItemCollector:
             and not (self._has_remarks or self._assembly.is_formal)
             and pattern(_OLD_ACTION).match(fold_aligned(line.text))
         )
+        closed = {report.number for report in done_by_number(line.text)}
         for item in items:
+            if (
+                isinstance(item, ProposedAction)
+                and item.number in closed
+                and not item.owners
+            ):
+                continue  # "Actions: A-6 done, A-8 done" has been read by its numbers
             self._collect(replace(item, selected=False) if is_old else item, line)
         if rest:
             self._add_prose(rest)

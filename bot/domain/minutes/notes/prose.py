@@ -47,6 +47,10 @@ _MEETING_CHANGE = (
     rf"|{_RESCHEDULED} (?:(?!to )\S+ ){{,3}}(?:meeting|mtg)"
 )
 _AGREED_TO = r"(?:[^:.]{1,80}: )?agreed (?:not )?to \w+ \S"
+_SPEAKER = re.compile(
+    r"\b([A-ZÀ-Þ]\w+(?: [A-ZÀ-Þ]\w+)?) (?:said|asked|confirmed|described|explained"
+    r"|presented|proposed|reported|suggested|thanked)\b"
+)
 _MODAL = r"\b(?:will|would|shall|should|must)\b"
 
 
@@ -162,3 +166,8 @@ def find_meeting_change(text: str) -> str:
             )
             return next(found, line)
     return ""
+
+
+def find_speakers(text: str) -> list[str]:
+    """Return the distinct names in phrases such as "Anna explained"."""
+    return [*dict.fromkeys(_SPEAKER.findall(text))]

@@ -21,7 +21,7 @@ from bot.domain.minutes.corrections import action_values, imports_in_force
 from bot.domain.minutes.drafts import NotesDraft, NotesItem
 from bot.domain.minutes.imports import NotesItemKind, merge_attendance
 from bot.domain.minutes.notes.duplicates import keywords
-from bot.domain.minutes.notes.prose import NEXT_DATE
+from bot.domain.minutes.notes.prose import NEXT_DATE, find_speakers
 from bot.domain.minutes.notes.vocabulary import mentions
 from bot.services.group import owners
 from bot.services.group.owners import SlackNames
@@ -49,7 +49,7 @@ def with_questions(
     is_locked = status is MinutesStatus.APPROVED
     if is_locked or draft.is_download or draft.is_attendance_only:
         return draft
-    draft = _with_attendance(work, draft, meeting)
+    draft = _with_attendance(work, draft, meeting, names)
     draft = _with_approval(work, draft, names)
     draft = _with_untouched(work, draft, meeting)
     if status is MinutesStatus.CIRCULATED:
@@ -124,13 +124,15 @@ def _unless_asked(item: NotesItem, asked: Sequence[NotesItem]) -> NotesItem:
 
 
 def _with_attendance(
-    work: UserUnitOfWork, draft: NotesDraft, meeting: Meeting | None
+    work: UserUnitOfWork, draft: NotesDraft, meeting: Meeting | None, names: SlackNames
 ) -> NotesDraft:
     stated = draft.attendance
     is_asked = any(not row.is_approval for row in draft.unclear)
     if stated.present or is_asked or not work.active_clusters():
         return draft
     replies = attendance.expected(work, meeting) if meeting else Attendance()
+    spoke = Attendance(present=_speaking_clusters(work, draft.text, names))
+    replies = merge_attendance(replies, old=Attendance(), new=spoke)
     own = work.directory().clusters.get(work.caller.actor.cluster_id or 0)
     # Chairs seldom accept their own invitations.
     if own and replies.present and own not in replies.apologies:
@@ -143,6 +145,18 @@ def _with_attendance(
         expected=merge_attendance(replies, old=excused, new=stated),
         unclear=(WHO_CAME, *draft.unclear),
     )
+
+
+def _speaking_clusters(
+    work: UserUnitOfWork, text: str, names: SlackNames
+) -> tuple[str, ...]:
+    speakers = find_speakers(text[:_SEARCHED_TEXT])
+    if not speakers:
+        return ()
+    index = owners.index_of(work, names)
+    found = (index.resolve(name).owner for name in speakers)
+    keys = (each.cluster.key for each in found if each and each.person and each.cluster)
+    return tuple(dict.fromkeys(keys))
 
 
 def _with_approval(
