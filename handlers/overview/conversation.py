@@ -24,7 +24,7 @@ from bot.slack import origins
 from bot.slack.callers import possible_groups
 from bot.slack.durable_jobs.job import button_request
 from bot.slack.router import Request, Router
-from handlers import actions as action_handlers
+from handlers import actions as actions_handlers
 from handlers.group import pending
 from handlers.group.buttons import useful_buttons
 from handlers.group.onboarding import member_or_welcome
@@ -92,7 +92,7 @@ def answer_sentence(command: str, request: Request, text: str) -> None:
     elif is_understood or (more and found.choices):
         answer(request, f"{command}: {request.raw_arguments}")
     elif command == "/action":
-        action_handlers.new_command(request, text)
+        actions_handlers.new_command(request, text)
     elif command == "/practice":
         short_form_handlers.free_text_command(request, text)
     else:
