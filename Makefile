@@ -114,7 +114,7 @@ mutate: $(MUTMUT)  ## how many faults in the rules the tests catch; ARGS="--seed
 life: $(TOOLS)  ## groups' lives at random; ARGS="--first-life 7 --lives 1" repeats one
 	$(BIN)/pytest tests/life -v -k long_life --lives 20 $(ARGS)
 
-soak: $(TOOLS)  ## 30 minutes under load and faults; draws docs/soak.png
+soak: $(TOOLS)  ## 30 minutes under load and faults; draws docs/images/soak.png
 	PYTHONPATH=.:tests $(BIN)/python tests/tools/soak.py $(ARGS)
 
 simulate: $(TOOLS)  ## a year of 1,000 groups; ARGS="--groups 10 --weeks 4" for less

@@ -23,7 +23,7 @@ from templates.whitepaper.documents import publications
 from templates.whitepaper.documents.drafts import PaperDraft, build_draft
 from templates.whitepaper.documents.graphics.figures import render_for_readers
 
-from support.paths import ROOT
+from support.paths import IMAGES, ROOT
 
 PAPER = ROOT / "docs" / "sample-paper.md"
 NOW = datetime(2026, 11, 16, 9, tzinfo=UTC)
@@ -54,7 +54,7 @@ def build_edition(folder: Path) -> PaperDraft:
 def for_github(draft: str) -> str:
     """Return a draft in GitHub's dialect, without what only an import needs."""
     text, _ = split_comment(to_gfm(draft))
-    text = IMAGE.sub(rf"{IMAGE_PREFIX}\g<0>", text)
+    text = IMAGE.sub(rf"{IMAGES.name}/{IMAGE_PREFIX}\g<0>", text)
     return NOTICE + text
 
 
@@ -68,7 +68,7 @@ def draw_pages(edition, kind, indexes, name: str) -> None:
     image = Image.new("RGB", size, "lightgrey")
     for column, page in enumerate(pages):
         image.paste(page, (GAP + column * (width + GAP), GAP))
-    image.save(PAPER.with_name(name), optimize=True)
+    image.save(IMAGES / name, optimize=True)
 
 
 def main() -> None:
@@ -76,7 +76,7 @@ def main() -> None:
         edition = build_edition(Path(name))
     PAPER.write_text(for_github(edition.markdown), "utf-8")
     for image in edition.pictures:
-        PAPER.with_name(IMAGE_PREFIX + image.name).write_bytes(image.content)
+        (IMAGES / f"{IMAGE_PREFIX}{image.name}").write_bytes(image.content)
     # The cover, the summary and a page of practices.
     draw_pages(edition, PublicationKind.REPORT, (0, 2, 8), "paper.png")
     draw_pages(edition, PublicationKind.BOOKLET, (2, 3), "fact-sheets.png")

@@ -14,10 +14,9 @@ from playwright.sync_api import Locator, Page, sync_playwright
 from bot.domain.common.clock import system_clock
 
 from browser.helpers import messages, send
-from support.paths import ROOT
+from support.paths import IMAGES
 from support.processes import run_process
 
-DOCS = ROOT / "docs"
 SIZE = {"width": 1100, "height": 1080}
 # A Monday, because the demo's reminder is due on the next working day.
 MOMENT = "2027-01-11T13:00+00:00"
@@ -92,11 +91,11 @@ def main() -> None:
         page = window.new_page(viewport=SIZE)
         address = read_url(demo)
         show_home(page, address)
-        page.screenshot(path=DOCS / "home.png")
-        show_notes_preview(page).screenshot(path=DOCS / "notes-preview.png")
+        page.screenshot(path=IMAGES / "home.png")
+        show_notes_preview(page).screenshot(path=IMAGES / "notes-preview.png")
         member = window.new_page(viewport=SIZE)
-        show_reminder(member, address).screenshot(path=DOCS / "reminder.png")
-        show_practice_form(member).screenshot(path=DOCS / "practice-form.png")
+        show_reminder(member, address).screenshot(path=IMAGES / "reminder.png")
+        show_practice_form(member).screenshot(path=IMAGES / "practice-form.png")
         window.close()
 
 

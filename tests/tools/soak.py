@@ -17,7 +17,7 @@ from pathlib import Path
 from PIL import Image, ImageDraw
 
 from support.databases import postgres
-from support.paths import ROOT
+from support.paths import IMAGES
 from support.processes import http_get
 from support.slack.fault_injection import CHANNEL, READERS, start_deployment
 from tools.slack_failures import COMMANDS
@@ -132,7 +132,7 @@ def main():
             ]
             faults.result()
         deployment.slack.faults.clear()
-        draw(samples, minutes, ROOT / "docs" / "soak.png")
+        draw(samples, minutes, IMAGES / "soak.png")
         times = [*filter(None, commands.result())]
         print(f"{len(times)} of {RATE * seconds} acknowledged, {percentiles(times)} ms")
         log = Path(folder, "bots.log").read_text("utf-8")
