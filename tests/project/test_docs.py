@@ -248,6 +248,13 @@ def test_every_page_is_reachable_from_readme():
     assert reached >= set(PAGES)
 
 
+def test_index_lists_every_page():
+    links, _ = links_and_anchors(page("README"))
+    names = {path.name for path in ROOT.glob("docs/*.md")}
+
+    assert names - set(links) == {"README.md"}
+
+
 @pytest.mark.parametrize("name", DEVELOPER_PAGES)
 def test_paths_in_developer_docs_exist(name):
     text = page(name)
