@@ -33,6 +33,9 @@ _EVIDENCE = {
     "/meeting": r"(?i)meeting|M-\d|agenda|minutes",
 }
 _VERBS = f"{say.SHOW}, {say.LIST}, {say.CHANGE}, {say.REMOVE}, {say.EXPORT}"
+_CHANGE_WORDS = frozenset(
+    f"{say.CREATE}, {say.CHANGE}, {say.REMOVE}, {say.POSTPONE}, publish".split(", ")
+)
 _COMMAND = re.compile(
     rf"(?:{_VERBS.replace(', ', '|')}|accept|approve|reject|status|about|latest|newest"
     r"|recent|any\w*|my|am I|wh\w+|how|is|has|was|did|deadlines?|overdue|completed)\b"
@@ -91,6 +94,9 @@ def recognise_about(
 
 def is_other_reading(invocation: Invocation, failed: str) -> bool:
     """Whether a reading says more than a failed command, about the same records."""
+    # Showing something would hide that a change was refused.
+    if not invocation.asks_first and _CHANGE_WORDS.intersection(failed.split()):
+        return False
     return (
         failed.startswith(invocation.command)
         and ("export" in failed or not invocation.about.startswith("export"))
