@@ -32,7 +32,7 @@ from bot.domain.overview.status import (
 from bot.domain.whitepaper import Snapshot
 from bot.domain.whitepaper.outline import initial_paper
 from storage import recommendations as recommendation_rows
-from storage.common.conditions import After, Not
+from storage.common.conditions import Not
 from storage.common.mapping import record_of
 from storage.common.queries import Row, column, columns, pairs
 from storage.group import clusters as cluster_rows
@@ -162,9 +162,23 @@ def lost_messages(
     session: Session, sig_id: int, now: datetime
 ) -> Counter[MessageState]:
     """Count the last 30 days' missed and failed messages."""
-    since = After(now - DELIVERY_WINDOW)
-    return Counter(
-        column(session, OutboxRow.state, sig_id=sig_id, state=_LOST, due_at=since)
+    query = select(_STATE).where(_is_logged(sig_id, now), _STATE.in_(_LOST))
+    return Counter(session.exec(query).all())
+
+
+def latest_lost(
+    session: Session, sig_id: int, now: datetime, *, limit: int
+) -> tuple[DeliveryLogEntry, ...]:
+    """Return the last 30 days' missed and failed messages, newest first."""
+    return latest(session, sig_id, now, _STATE.in_(_LOST), limit=limit)
+
+
+def _is_logged(sig_id: int, now: datetime) -> sa.ColumnElement[bool]:
+    return sa.and_(
+        col(OutboxRow.sig_id) == sig_id,
+        _STATE != MessageState.CANCELLED,
+        _IS_DELIVERY,
+        _DUE.between(now - DELIVERY_WINDOW, now),
     )
 
 
@@ -204,13 +218,7 @@ def latest(
     limit: int,
 ) -> tuple[DeliveryLogEntry, ...]:
     """Return the messages due in the last 30 days, excluding cancelled ones."""
-    query = select(OutboxRow).where(
-        OutboxRow.sig_id == sig_id,
-        OutboxRow.state != MessageState.CANCELLED,
-        _IS_DELIVERY,
-        _DUE.between(now - DELIVERY_WINDOW, now),
-        *only,
-    )
+    query = select(OutboxRow).where(_is_logged(sig_id, now), *only)
     query = query.order_by(_DUE.desc(), col(OutboxRow.id).desc()).limit(limit)
     rows = session.exec(query.execution_options(populate_existing=True)).all()
     names = _names(session, sig_id, [subject_of(row.key) for row in rows])

@@ -150,8 +150,11 @@ def log(delivery: DeliveryStats, lines: Sequence[DeliveryLogEntry]) -> Post:
     )
     rows = [f"*Latest {len(lines)}, newest first*", *map(_line, lines)]
     rest = "\n".join(rows) if lines else "No messages were due in the last 30 days."
-    rest = truncate(rest, SECTION_LIMIT)
-    return Post.of(head, rest, text=f"{head}\n{rest}")
+    parts = [head, truncate(rest, SECTION_LIMIT)]
+    if delivery.earlier_lost:
+        rows = ["*Missed or failed earlier*", *map(_line, delivery.earlier_lost)]
+        parts.append(truncate("\n".join(rows), SECTION_LIMIT))
+    return Post.of(*parts, text=truncate("\n".join(parts), _TEXT))
 
 
 def edition_summary(edition: LastEdition | None) -> str:

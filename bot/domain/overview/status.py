@@ -57,6 +57,7 @@ class DeliveryStats:
     ``sent`` counts all delivered messages, including the ``late`` ones. ``waiting``
     counts those due but unsent, the oldest since ``waiting_since``. ``reasons`` counts
     failures by Slack error code. ``problems`` lists the latest problem deliveries.
+    ``earlier_lost`` lists missed and failed messages from before the log's latest ones.
     """
 
     sent: int = 0
@@ -67,6 +68,7 @@ class DeliveryStats:
     waiting_since: datetime | None = None
     reasons: tuple[tuple[str, int], ...] = ()
     problems: tuple[DeliveryLogEntry, ...] = ()
+    earlier_lost: tuple[DeliveryLogEntry, ...] = ()
 
     @property
     def is_healthy(self) -> bool:

@@ -1,5 +1,7 @@
 """A group's status, filtered by the caller's permissions."""
 
+from dataclasses import replace
+
 from bot.domain.common.outbox import LOG_LIMIT, DeliveryLogEntry
 from bot.domain.common.permissions import Permission
 from bot.domain.overview.status import (
@@ -67,7 +69,13 @@ def delivery_log(
 ) -> tuple[DeliveryStats, tuple[DeliveryLogEntry, ...]]:
     """Return the delivery statistics for 30 days and the latest messages."""
     scope = work.session, work.sig.id, work.now
-    return status_rows.delivery(*scope), status_rows.latest(*scope, limit=LOG_LIMIT)
+    stats = status_rows.delivery(*scope)
+    latest = status_rows.latest(*scope, limit=LOG_LIMIT)
+    if stats.missed or stats.failed:
+        lost = status_rows.latest_lost(*scope, limit=LOG_LIMIT)
+        listed = len([entry for entry in latest if entry in lost])
+        stats = replace(stats, earlier_lost=lost[listed:])
+    return stats, latest
 
 
 def _for_leaders(work: UserUnitOfWork) -> LeaderStatus:

@@ -13,6 +13,7 @@ from bot.services.overview import status
 from storage.common import outbox
 from storage.group import sigs
 from storage.meetings import records as meetings
+from storage.overview import status as status_rows
 from templates.overview import status as status_views
 
 from support.factories import NOW
@@ -42,6 +43,7 @@ def add_message(database, sig, key, *, due, sent=None, ended=None, recipient="C1
     """Store a message that is sent, pending, or ended with a (state, reason)."""
     kind = MessageKind.MEETING_REMINDER
     kind = kind if ":reminder:" in key else MessageKind.PRACTICE_SUBMITTED
+    kind = MessageKind.REPLY if key == "reply" else kind
     message = OutboxMessage(
         key=key, kind=kind, sig_id=sig.id, object_id=1, recipient=recipient, due_at=due
     )
@@ -138,3 +140,27 @@ def test_status_lists_three_latest_problems(database, sig, chair):
     assert [entry.due_at for entry in stats.problems] == [
         NOW - timedelta(hours=number) for number in (1, 2, 3)
     ]
+
+
+def test_log_lists_lost_messages_that_are_not_among_the_latest(database, sig, chair):
+    missed = (MessageState.MISSED, "too late to be useful")
+    failed = (MessageState.FAILED, "is_archived")
+    add_message(database, sig, "failed", due=NOW - 3 * DAY, ended=failed)
+    add_message(database, sig, "earlier", due=NOW - 2 * DAY, ended=missed)
+    for number in range(10):
+        add_message(database, sig, f"key-{number}", due=NOW - DAY, sent=NOW - DAY)
+    add_message(database, sig, "latest", due=NOW, ended=missed)
+
+    shown = "".join(block.text.text for block in render_log(database, chair).blocks)
+
+    assert shown.count("*missed*") == 2
+    assert shown.count("*failed*") == 1
+
+
+def test_home_counts_only_what_the_log_lists(database, sig):
+    missed = (MessageState.MISSED, "too late to be useful")
+    add_message(database, sig, "reply", due=NOW - DAY, ended=missed)
+    add_message(database, sig, "notice", due=NOW - DAY, ended=missed)
+
+    with database.read() as session:
+        assert status_rows.lost_messages(session, sig.id, NOW).total() == 1
