@@ -32,6 +32,7 @@ from bot.settings import load
 from bot.slack import scopes
 from bot.web import routes
 from storage import migrate
+from storage.common import outbox
 from storage.common.database import open_database
 from templates.polls import messages as poll_messages
 
@@ -186,6 +187,7 @@ def _local_services(
     # Here one process does Slack's work too, so three seconds may not be enough.
     slack.courier.timeout = slack.patience
     slack.site.triggers.lifetime = slack.patience
+    slack.connect_seconds = slack.patience
     mailbox = LocalMailbox(on_receive=slack.workspace.touch)
     slack.extra_routes += endpoints.routes(
         slack,
@@ -247,13 +249,24 @@ def _bot(
 
 def _advance_one_day(clock: SimulatedClock, convenor: Convenor) -> None:
     """Advance the clock to the next morning, running due jobs along the way."""
+    convenor.tick()
     now = clock.now().astimezone(zone_of(ZONE)).replace(tzinfo=None)
     days = (now.date(), now.date() + timedelta(days=1))
     last = datetime.combine(days[-1], _MORNING)
     for wall_time in (datetime.combine(day, hour) for day in days for hour in _HOURS):
         if now < wall_time <= last:
-            clock.advance_to(resolve(wall_time, ZONE).starts_at)
-            convenor.tick()
+            _run_until(resolve(wall_time, ZONE).starts_at, clock, convenor)
+
+
+def _run_until(end: datetime, clock: SimulatedClock, convenor: Convenor) -> None:
+    """Advance the clock, stopping whenever a message is due so that none expires."""
+    moment = clock.now()
+    while moment < end:
+        with convenor.deps.db.read() as session:
+            due_at = outbox.next_due(session, moment)
+        moment = min(due_at or end, end)
+        clock.advance_to(moment)
+        convenor.tick()
 
 
 def _drain_events(slack: Playground) -> None:

@@ -62,6 +62,8 @@ class Playground:
     next_day: Callable[[], object] | None = None
     # The default timeout for waits, in seconds.
     patience = 60.0
+    # If set, an action on the page waits this long for the bot to connect or reconnect.
+    connect_seconds: float | None = None
     # If set, a wait gives up once nothing has happened for this many seconds.
     idle_limit: float | None = None
 

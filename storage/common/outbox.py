@@ -371,6 +371,13 @@ def overdue_since(session: Session, *, untried: bool = False) -> datetime | None
     return session.exec(query.order_by(col(OutboxRow.due_at)).limit(1)).first()
 
 
+def next_due(session: Session, after: datetime) -> datetime | None:
+    """Return when the next unsent message is due; None if there is none."""
+    due_at = col(OutboxRow.due_at)
+    query = select(due_at).where(_is_unsent(), due_at > after)
+    return session.exec(query.order_by(due_at).limit(1)).first()
+
+
 def _is_unsent() -> sa.TextClause:
     # Literal values, or the databases would not use the partial index.
     states = ", ".join(f"'{state.value}'" for state in _UNSENT)

@@ -74,6 +74,14 @@ def test_slackbot_reports_failed_dispatch(web_slack):
     assert "dispatch_failed" in messages(web_slack, "UCHAIR", "direct")[-1]
 
 
+def test_wait_for_a_bot_that_never_connects_ends(web_slack):
+    web_slack.connect_seconds = 0.01
+
+    outcome = act(web_slack, "UCHAIR", "direct", "send", text="/sig help")
+
+    assert outcome["error"] == "dispatch_failed"
+
+
 def test_upload_shares_file_with_channel(web_slack):
     data = base64.b64encode(b"minutes").decode()
     files = [{"name": "../minutes.txt", "data": data}]

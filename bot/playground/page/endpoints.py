@@ -253,6 +253,9 @@ class _PageEndpoints:
         return screen | {"version": version, "digest": digest}
 
     def _perform(self, request: Request, body: Json) -> Json:
+        if seconds := self._slack.connect_seconds:
+            with suppress(TimeoutError):  # the action then fails as it would in Slack
+                self._slack.wait_for_bot(seconds)
         person = self._current_user(request)
         place = request.query_params.get("place", "")
         action = PageAction(self._slack, self._features, person, place, body)

@@ -1,6 +1,7 @@
 """What the two demos offer when they are opened."""
 
 import re
+from concurrent.futures import ThreadPoolExecutor
 from datetime import UTC, datetime
 from urllib.request import urlopen
 
@@ -9,6 +10,8 @@ import pytest
 from bot.cli import demo, first_day
 from bot.cli.demo_group import CHAIR, CHANNEL
 from bot.cli.story import SimulatedClock
+
+from playground.page_client import act
 
 pytestmark = pytest.mark.slow
 
@@ -59,3 +62,38 @@ def test_empty_demo_has_guest_and_email(new_demo_folder):
 
         assert "Digital Health SIG" in read(link)
         assert stage.person(first_day.GUEST.user_id).user.is_restricted
+
+
+def test_skipping_a_day_sends_reminders_due_at_any_time(months):
+    chair = months.chair
+    chair.command("/sig", "setup", channel=CHANNEL)
+    months.submit(chair, "sig_setup", {"name": "Digital Health SIG"})
+    chair.press(months.stage.ephemeral(chair, "Get started"), "Schedule")
+    link = "https://meet.example.org/sig"
+    meeting = {"day": "2027-01-05", "time": "11:30", "join_url": link}
+    months.submit(chair, "meeting_schedule", meeting)
+    while chair.view is not None:
+        assert not chair.submit().errors
+    months.settle()
+
+    months.slack.next_day()
+    months.slack.next_day()
+
+    assert months.rows("SELECT key FROM outbox WHERE state = 'missed'") == []
+    assert months.rows(
+        "SELECT key FROM outbox WHERE state = 'sent' AND key LIKE '%:reminder:15%'"
+    )
+
+
+def test_command_typed_during_startup_waits_for_the_bot(new_demo_folder):
+    clock = SimulatedClock(lambda: NOW)
+    chair = first_day.PEOPLE[0].user_id
+    with (
+        demo._local_services(0, clock, (), {}) as services,
+        ThreadPoolExecutor() as pool,
+    ):
+        slack = services.slack
+        first_day.populate(slack)
+        typed = pool.submit(act, slack, chair, CHANNEL, "send", text="/sig help")
+        with demo._bot(services, new_demo_folder(), clock, {}):
+            assert typed.result()["error"] is None
