@@ -22,6 +22,12 @@ _IS_CALENDAR = ErrorMessage(
     "with /meeting schedule.",
     next_step="/meeting schedule",
 )
+_BINARY_FORMATS = {
+    ".docx": "a Word (.docx)",
+    ".xlsx": "an Excel (.xlsx)",
+    ".pptx": "a PowerPoint (.pptx)",
+    ".pdf": "a PDF",
+}
 
 
 class OpenedFile(bytes):
@@ -75,6 +81,20 @@ def read_text(name: str, data: bytes) -> str:
     return text
 
 
+def require_text_name(name: str) -> None:
+    """Refuse text that is named like an Office file or PDF, as failed downloads are.
+
+    Raises:
+        InvalidInputError: The name promises another format.
+    """
+    for suffix, label in _BINARY_FORMATS.items():
+        if name.lower().endswith(suffix):
+            raise file_error(
+                f"This isn't {label} file, despite its name. Please save or download "
+                "it again. If it's plain text, rename it to end in .txt."
+            )
+
+
 @isolated
 def _parse(name: str, data: bytes) -> Document:
     if data.startswith(b"PK\x03\x04"):
@@ -91,6 +111,8 @@ def _parse(name: str, data: bytes) -> Document:
         return eml.read_message(data)
     require_size(len(data))
     text = decode_unambiguous(data, SAVE_AS)
+    if text.strip():
+        require_text_name(name)
     return Document(source=eml.read_html(text) if _HTML.match(text) else text)
 
 

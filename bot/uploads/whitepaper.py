@@ -9,6 +9,7 @@ from pathlib import PurePath
 from bot import sandbox
 from bot.documents import open_file, read_document
 from bot.documents.archive import is_office_file
+from bot.documents.reader import require_text_name
 from bot.domain.common.errors import NotSavedError
 from bot.domain.common.personal_data.privacy import REDACTED
 from bot.domain.practices.images import Picture
@@ -84,6 +85,7 @@ def read_upload(
 
     Raises:
         ImportRejectedError: It is another group's draft, or cannot be read.
+        InvalidInputError: It is text that is only named like a document.
         LimitExceededError: Parsing takes too much time or memory.
     """
     from bot.paper_import import manuscript  # noqa: PLC0415 - not at the start
@@ -103,6 +105,7 @@ def read_upload(
     if is_word:
         source = sandbox.run(manuscript.from_word, data)
     else:
+        require_text_name(name)
         source = sandbox.run(
             manuscript.from_markdown, decode_draft(data), sidecar_files or {}
         )

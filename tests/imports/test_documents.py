@@ -1,4 +1,4 @@
-"""Extracting visible text from uploaded files, regardless of file name."""
+"""Extracting visible text from uploaded files."""
 
 from email.message import EmailMessage
 from io import BytesIO
@@ -149,7 +149,7 @@ def test_email_yields_subject_and_body(is_html):
 def test_plain_text_is_unchanged(encoding):
     text = "From: Ada\nSubject: Grüße\n\n# Größere Häuser\tfür Ältere"
 
-    assert read_text("a.docx", text.replace("\n", "\r\n").encode(encoding)) == text
+    assert read_text("a.txt", text.replace("\n", "\r\n").encode(encoding)) == text
 
 
 @pytest.mark.parametrize(
@@ -181,3 +181,11 @@ def test_lone_name_in_a_pdf_table_keeps_its_column():
     source = "#table(columns: (5cm, 5cm), [Present], [Apologies], [], [Anna Example])"
 
     assert read_text("a", pdf(source)).endswith("|  | Anna Example |")
+
+
+@pytest.mark.essential
+@pytest.mark.parametrize("name", ["a.docx", "a.xlsx", "a.pptx", "A.PDF"])
+@pytest.mark.parametrize("data", [b"junk", b"<html><p>Please sign in</p></html>"])
+def test_text_that_is_only_named_like_a_document_is_refused(name, data):
+    with pytest.raises(InvalidInputError, match="despite its name"):
+        read_text(name, data)
