@@ -16,16 +16,23 @@ from bot.settings import load_database_url, load_without_slack
 from storage import migrate
 from storage.common.database import Database, open_database
 
-_NO_GROUP = f"{NO_GROUP_YET}. After an update, run: convenor migrate"
+_OUT_OF_DATE = "The database is from an earlier version. Run: convenor migrate"
 
 
 @contextmanager
-def current_database(url: str | None, message: str = _NO_GROUP) -> Iterator[Database]:
-    """Open the database; raise ``NotFoundError`` if its schema is not current."""
+def current_database(
+    url: str | None, message: str = NO_GROUP_YET
+) -> Iterator[Database]:
+    """Open the database.
+
+    Raises:
+        NotFoundError: it needs migrating, or it is empty, which ``message`` explains.
+        UnavailableError: it is from a later version.
+    """
     url = load_database_url(url)
     budget.megabytes = load_without_slack(database_url=url).convenor_memory_mb
     if not migrate.is_current(url):
-        raise NotFoundError(message)
+        raise NotFoundError(_OUT_OF_DATE if migrate.present(url) else message)
     with closing(open_database(url)) as database:
         yield database
 

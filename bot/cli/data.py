@@ -154,7 +154,7 @@ def export_command(
 
     The files contain members' names and Slack IDs, so keep the folder private.
     """
-    message = "The database is empty or out of date. Run: convenor migrate"
+    message = "The database is empty. Run: convenor migrate"
     with current_database(database_url, message) as database:
         paths = exchange.export(database, sig, directory)
         if everything:

@@ -54,6 +54,7 @@ commands = typer.Typer(
 _NOT_IMPORTED = "Nothing was imported."
 _IN_SLACK = "Send them to Convenor in Slack, where you can check them first."
 _ONLY_TABLES = "To import only its tables, use --as."
+_MIN_PRACTICE_WORDS = 5
 _DOCUMENT_SUFFIXES = (".xlsx", ".docx", ".pdf", ".pptx", ".eml")
 _PROSE = {None, ContentKind.PRACTICE}
 _HEAD_BYTES = 10_000
@@ -76,7 +77,7 @@ def form_command(
     url = load_database_url(database_url)
     themes = DEFAULT_THEMES
     group = None
-    if migrate.is_current(url):  # use the group's themes if there is a group
+    if migrate.present(url):  # use the group's themes if there is a group
         with current_database(url) as database:
             themes, group = practices.offline_form_themes(database, sig)
     elif sig is not None:
@@ -210,6 +211,8 @@ class FileImport:
         sig = setup.get_or_only(db, self.sig_id)
         if name.lower().endswith(_DOCUMENT_SUFFIXES):
             document = read_document(name, data)
+            if len(document.text.split()) < _MIN_PRACTICE_WORDS:
+                raise ConvenorError(f"{name} has too little text to be a practice.")
             extraction = run(extract_whole, document.plain())
             practice = ParsedPractice(content=extraction.content)
             parsed = ParsedForm(digest=digest(text), practices=[practice])

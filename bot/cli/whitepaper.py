@@ -1,5 +1,6 @@
 """`convenor whitepaper`: the paper without Slack."""
 
+import sys
 from collections.abc import Sequence
 from contextlib import suppress
 from datetime import date, datetime
@@ -57,6 +58,10 @@ class FileFormat(StrEnum):
 
 # The default formats need no optional package.
 _DEFAULT_FORMATS = [FileFormat.MARKDOWN, FileFormat.HTML]
+_OTHER_FORMATS = (
+    "The .md file has markers for importing your edits. For readable Markdown, a PDF "
+    "and a Word file, use: --format gfm --format pdf --format docx"
+)
 
 
 @commands.command()
@@ -90,16 +95,20 @@ def draft(
     sig: GroupOption = None,
 ) -> None:
     """Create a draft of the white paper and save it as files."""
+    formats = formats or _DEFAULT_FORMATS
     paths = write(
         database_url,
         output,
         as_of=as_of.date() if as_of else None,
-        formats=[ExportFormat(name) for name in formats or _DEFAULT_FORMATS],
+        formats=[ExportFormat(name) for name in formats],
         sig_id=sig,
         kind=publication,
         numbers=[parse(ref, RecordKind.PRACTICE) for ref in practice or ()],
     )
     echo(paths)
+    is_report = publication is PublicationKind.REPORT
+    if is_report and FileFormat.MARKDOWN in formats and sys.stdout.isatty():
+        typer.echo(_OTHER_FORMATS, err=True)
 
 
 def write(

@@ -29,7 +29,8 @@ logger = logging.getLogger(__name__)
 
 NO_GROUP_YET = (
     "There is no group yet. To start one, run convenor init and convenor run, then "
-    "type /sig setup in Slack. To load a group's export, run: convenor import FILE.json"
+    "type /sig setup in Slack. To try a sample group first, run convenor demo. "
+    "To load a group's export, run: convenor import FILE.json"
 )
 
 
