@@ -6,6 +6,7 @@ import re
 import shutil
 import subprocess
 import sys
+from functools import cache
 
 import pytest
 
@@ -138,6 +139,36 @@ from handlers import schemes
 print(minutes("1h30"), schemes.register.__module__)
 """
 
+# The last line names the adapter modules that had a function called.
+RELEASED_CALLS = """
+import cProfile, inspect, pathlib, sys
+sys.path[:0] = "tests", "tests/tools"
+import released_calls
+with cProfile.Profile(builtins=False, subcalls=False) as profile:
+    released_calls.main(sys.stdin.read())
+files = {
+    pathlib.Path(call.code.co_filename)
+    for call in profile.getstats()
+    if call.code.co_flags & inspect.CO_OPTIMIZED and call.code.co_name.isidentifier()
+}
+print(*(file.stem for file in files if file.match("compat/adapters/*")))
+"""
+RELEASES = sorted(
+    path.stem for path in (ROOT / "tests/data/released_results").glob("*.txt")
+)
+ADAPTERS = sorted((ROOT / "bot/compat/adapters").glob("[!_]*.py"))
+UNUSED_ARGUMENTS = {
+    "documents.visit(_)",  # nor did the release use these two
+    "reminders.load_open_actions(_)",
+    "paper_import.draft_with_edits(purposes)",  # the text has every edit
+    "paper_import.reimport_of(purposes)",
+    "search.index_group(sig_id)",  # everything that has changed is indexed
+    "search.index_practice(is_new)",
+    "waiting.pause(sig_id)",  # a pause applies to all of a person's groups
+    "waiting.resume(sig_id)",
+    "waiting.replan_digests(work)",  # the plan doesn't depend on pauses
+}
+
 
 def run(program, stdin="", **environment):
     result = subprocess.run(  # noqa: S603 - our own programs
@@ -180,20 +211,52 @@ def test_replaced_use_cases_still_work(sample_sqlite, tmp_path):
     ]
 
 
+@cache
+def replay(release):
+    """Return today's results of a release's calls, and the adapters that ran."""
+    *results, modules = run(RELEASED_CALLS, release).stdout.splitlines()
+    return results, modules.split()
+
+
 @pytest.mark.slow
-@pytest.mark.parametrize("release", ["0.1", "0.2"])
+@pytest.mark.parametrize("release", RELEASES)
 def test_adapters_return_what_the_release_returned(release):
-    program = f"from tools import released_calls; released_calls.main('{release}')"
     recorded = (ROOT / f"tests/data/released_results/{release}.txt").read_text()
 
-    assert run(program, PYTHONPATH=str(ROOT / "tests")).stdout == recorded
+    assert replay(release)[0] == recorded.splitlines()
+
+
+@pytest.mark.slow
+def test_every_adapter_module_has_a_recorded_call():
+    called = {module for release in RELEASES for module in replay(release)[1]}
+
+    assert called == {path.stem for path in ADAPTERS}
+
+
+def unused_arguments(function):
+    arguments = {n.arg for n in ast.walk(function.args) if isinstance(n, ast.arg)}
+    names = (node for node in ast.walk(function) if isinstance(node, ast.Name))
+    return arguments - {"self", *(n.id for n in names if isinstance(n.ctx, ast.Load))}
+
+
+@pytest.mark.extended
+def test_adapters_use_their_arguments():
+    unused = {
+        f"{path.stem}.{node.name}({argument})"
+        for path in ADAPTERS
+        for node in ast.walk(ast.parse(path.read_text()))
+        if isinstance(node, ast.FunctionDef)
+        for argument in unused_arguments(node)
+    }
+
+    assert unused == UNUSED_ARGUMENTS
 
 
 def test_no_entry_only_raises():
     marked = [old for old, new in compat.moves().items() if new.startswith("!")]
     raising = [
         node.name
-        for path in (ROOT / "bot/compat/adapters").glob("*.py")
+        for path in ADAPTERS
         for node in ast.walk(ast.parse(path.read_text()))
         if isinstance(node, ast.FunctionDef)
         and any(isinstance(statement, ast.Raise) for statement in node.body)

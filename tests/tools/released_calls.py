@@ -1,15 +1,17 @@
 """Calls replaced functions by their released names, and prints what they return.
 
 The same program runs on the release, whose output is in tests/data/released_results:
-in its root folder, `PYTHONPATH=. python <this file> 0.1`. Where the wording has changed
-since, it prints the facts and the buttons only.
+in its root folder, `PYTHONPATH=.:tests python <this file> 0.1`. Where the wording has
+changed since, it prints the facts and the buttons only.
 """
 
 import gzip
 import json
 import re
+import shutil
 import sys
 import zipfile
+from contextlib import closing
 from dataclasses import asdict
 from datetime import UTC, date, datetime, timedelta
 from io import BytesIO
@@ -17,6 +19,7 @@ from pkgutil import resolve_name as old
 from tempfile import TemporaryDirectory
 
 import docx
+import released_calls_later
 
 NOW = datetime(2027, 3, 12, 12, tzinfo=UTC)
 LINK = "https://example.org/message"
@@ -49,6 +52,14 @@ def buttons(post):
     ]
 
 
+def errors_of(function, *args, **kwargs):
+    try:
+        function(*args, **kwargs)
+    except Exception as error:  # noqa: BLE001 - its class has moved between releases
+        return error.fields
+    return {}
+
+
 def messages(db, chair):
     drafts = old("bot.domain.practices.beginning")
     views = old("templates.practices.imports")
@@ -68,6 +79,9 @@ def messages(db, chair):
     view = views.which_group([chair.sig], nonce=nonce, content=content).to_dict()
     carried = facts(f"Village heart|Nurses visit|Cardio|{LINK}", str(view))
     yield "which_group", (view["callback_id"], carried)
+    yield "which_group", json.loads(view["private_metadata"]).get("n")
+    post = old("templates.practices.questions:shared")(practice, greeting="Welcome!")
+    yield "shared", (post.text.splitlines()[0], "Welcome!" in post.blocks[0].text.text)
     yield from search(db, chair, practice)
 
 
@@ -145,6 +159,21 @@ def group(db, chair):
     yield "founded", facts(r"Cardio|/sig \w+", post.text)
 
 
+def settings(db, chair):
+    asking = old("templates.sigs.form:asking")
+    for is_new in (False, True):
+        aims, licence = asking(["objectives", "licence"], {}, is_new=is_new)
+        sentences = licence.to_dict()["hint"]["text"].count(".")
+        yield "asking", (aims.element.max_length, sentences > 1)
+    check = old("bot.services.sigs.founding:check")
+    for name in ("Cardio", "Another group"):
+        errors = errors_of(
+            check, db, team_id="T1", typed={"name": name}, fields=["name"]
+        )
+        yield "check", [*errors]
+    yield "times", old("bot.domain.dates.cells:times")("9:00-11:30")
+
+
 def requests(db, chair):
     reading = old("templates.wishes.reading")
     wishes = old("templates.wishes")
@@ -191,20 +220,15 @@ def paper(db, chair):
         yield "Reading", (piece.text.replace(" ↑", ""), piece.level, remarks)
 
 
-def first_release():
-    with TemporaryDirectory() as folder:
-        url = f"sqlite:///{folder}/old.db"
-        old("storage.migrate:upgrade")(url)
-        db = old("storage.database:open_database")(url)
-        sigs = old("bot.services.sigs")
-        sigs.set_up(
-            db, team_id="T1", channel_id="C1", chairs=["U1"], name="Cardio", zone="UTC"
-        )
-        sig = sigs.only(db, None)
-        chair = old("bot.services.spreadsheets:for_operator")(db, sig, None)
-        for part in (messages, ideas, spreadsheets, group, requests, paper):
-            yield from part(db, chair)
-        db.close()
+def first_release(db):
+    sigs = old("bot.services.sigs")
+    sigs.set_up(
+        db, team_id="T1", channel_id="C1", chairs=["U1"], name="Cardio", zone="UTC"
+    )
+    sig = sigs.only(db, None)
+    chair = old("bot.services.spreadsheets:for_operator")(db, sig, None)
+    for part in (messages, ideas, spreadsheets, group, settings, requests, paper):
+        yield from part(db, chair)
 
 
 def word_contents(data):
@@ -213,7 +237,7 @@ def word_contents(data):
     return [p.text for p in docx.Document(BytesIO(data)).paragraphs], styles
 
 
-def second_release():
+def second_release(_db):
     grid = old("bot.documents.grids:Grid")()
     shifted = (1, 0, 0, 1, 10, 10)
     for x in (0, 50, 100):
@@ -231,11 +255,60 @@ def second_release():
     package = packages.WordPackage(file.getvalue())
     package.trim_styles()
     yield "trim_styles, to_bytes", word_contents(package.to_bytes())
+    read = old("bot.documents.office:read")
+    yield "read", read(file.getvalue(), "Ask Ada.")
+    errors = errors_of(read, file.getvalue()[:99], "Ask Ada.")
+    yield "read", facts("damaged|Ask Ada|Please", errors["file"])
+    read_page = old("templates.common.pagination:read_page")
+    yield "read_page", [read_page(value) for value in ("7:20", "7", "7:-1")]
+    yield "read_page", old("templates.group.members:read_page")("20")
+    yield "read_page", old("templates.meetings.cards:read_page")("past")[1]
+
+
+def reminders(db):
+    released_calls_later.support("live_meeting:make_meeting_group")(db, meeting=False)
+    rows = old("storage.actions.reminders")
+    outbox = old("bot.domain.common.outbox")
+    email = outbox.OutboxMessage(
+        key="letter:practice:1:1",
+        kind=outbox.MessageKind.LETTER,
+        sig_id=1,
+        object_id=1,
+        recipient="mail:1",
+        due_at=NOW,
+    )
+    with db.begin() as session:
+        for until in (NOW.date(), None):
+            rows.pause(session, 1, 1, until=until)
+            yield "pause", rows.pauses(session, 1)
+        rows.resume(session, 1, 1)
+        yield "resume", rows.pauses(session, 1)
+        old("storage.common.outbox:enqueue")(session, email)
+    sql(db, "UPDATE outbox SET state = 'sent' RETURNING id")
+    count = old("storage.email:count_unanswered")
+    with db.read() as session:
+        for to, days in ("mail:1", 1), ("mail:1", 0), ("mail:2", 1):
+            since = NOW - timedelta(days=days)
+            yield "count_unanswered", count(session, 1, 1, recipient=to, since=since)
+
+
+PARTS = {
+    "0.1": [first_release],
+    "0.2": [second_release, reminders],
+    **released_calls_later.PARTS,
+}
 
 
 def main(release):
-    for name, result in {"0.1": first_release, "0.2": second_release}[release]():
-        print(f"{name}: {result!a}")
+    storage = "storage" if release == "0.1" else "storage.common"
+    open_database = old(f"{storage}.database:open_database")
+    with TemporaryDirectory() as folder:
+        old("storage.migrate:upgrade")(f"sqlite:///{folder}/empty.db")
+        for part in PARTS[release]:
+            path = shutil.copy(f"{folder}/empty.db", f"{folder}/{part.__name__}.db")
+            with closing(open_database(f"sqlite:///{path}")) as db:
+                for name, result in part(db):
+                    print(f"{name}: {result!a}")
 
 
 if __name__ == "__main__":

@@ -3,6 +3,8 @@
 import re
 
 from bot.domain.practices.difficulties import DIFFICULTY_KINDS
+from bot.domain.whitepaper.automatic_text.commentary import TABLE
+from templates.whitepaper.documents.analysis import TABLE_HEAD
 
 KINDS = {label.lower(): kind for kind, label in DIFFICULTY_KINDS.items()}
 # The count also tells which obstacle a subsection is about, so even zero is printed.
@@ -27,7 +29,7 @@ HEADING = re.compile(r"(?m)^(?=#{1,6} )")
 
 def has_obstacles(text: str) -> bool:
     """Whether an analysis is the automatic one, or an edit of it."""
-    return bool(re.search(COUNT, text))
+    return TABLE in text or TABLE_HEAD in text or bool(re.search(COUNT, text))
 
 
 def title(subsection: str) -> str:

@@ -4,18 +4,15 @@ from collections.abc import Mapping
 
 from bot.domain.meetings.views import MeetingFilter
 from bot.domain.overview.home import HomeList
-from templates.common.pagination import RecordPageButton
-from templates.group.members import MemberPageButton
 from templates.inbox import RevisionsButton
 from templates.matching.offers import OfferButton, OfferListPosition, OfferPageButton
 from templates.meetings.calendars import FeedButton
-from templates.meetings.cards import MeetingPageButton
 from templates.overview.home.page import HomePageButton
 
 
 def read_record_page(value: str) -> tuple[int, int]:
-    button = RecordPageButton.parse(value)
-    return button.record_id, button.offset
+    record_id, _, offset = value.partition(":")
+    return int(record_id), max(0, int(offset or 0))
 
 
 def read_ids(value: str) -> tuple[int, int, str]:
@@ -24,8 +21,8 @@ def read_ids(value: str) -> tuple[int, int, str]:
 
 
 def read_member_page(value: str) -> tuple[int, str]:
-    button = MemberPageButton.parse(value)
-    return button.offset, button.only
+    offset, _, only = value.partition(":")
+    return int(offset), only
 
 
 def read_revisions(value: str) -> tuple[int, Mapping[int, int]]:
@@ -48,8 +45,8 @@ def read_feed(value: str) -> tuple[int, str]:
 
 
 def read_meeting_page(value: str) -> tuple[MeetingFilter, int]:
-    button = MeetingPageButton.parse(value)
-    return button.period, button.offset
+    period, _, offset = value.partition(":")
+    return MeetingFilter(period), int(offset or 0)
 
 
 def read_home_page(value: str) -> tuple[HomeList, int]:

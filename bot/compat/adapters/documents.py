@@ -12,14 +12,19 @@ from bot.documents.pdf.document import read_pdf
 from bot.documents.pdf.grids import Grid
 from bot.documents.word.cleanup import simplify
 from bot.documents.word.package import VAL, WordPackage
+from bot.domain.common.errors import InvalidInputError
 from bot.domain.whitepaper.markup.markers import import_error
 
 _MAX_UNCOMPRESSED_BYTES = 30_000_000
 
 
 def read_office_text(data: bytes, hint: str) -> str:
-    """Return the text of a .docx or .pptx file."""
-    return read_text("", data)
+    """Return the text of a .docx or .pptx file; ``hint`` is appended to errors."""
+    try:
+        return read_text("", data)
+    except InvalidInputError as error:
+        problem = str(error).partition(" Please ")[0]
+        raise InvalidInputError({"file": f"{problem} {hint}"}) from None
 
 
 def read_pdf_text(data: bytes) -> str:

@@ -14,6 +14,7 @@ from bot.domain.practices import LIMITS, Practice, PracticeContent, drafts
 from bot.domain.practices.texts import document_of, plain_document, with_document
 from bot.domain.practices.validation import is_web_link
 from bot.slack.durable_jobs.job import button_request
+from bot.slack.payloads import merge_metadata
 from templates.common.messages import Post, paragraph
 from templates.common.text import mrkdwn
 from templates.practices import buttons as practice_buttons
@@ -71,10 +72,11 @@ def which_channel(groups: Sequence[Sig], command: str) -> Post:
 def which_group(
     groups: Sequence[Sig], *, nonce: str = "", content: PracticeContent | None = None
 ) -> View:
-    """Ask which group to use; the nonce is now derived from the text."""
-    if content is None:
-        return group_modal(groups)
-    document = (*plain_document(content.title), *document_of(content, "description"))
-    return group_modal(
-        groups, document=document, permalink=next(iter(content.links), "")
-    )
+    """Ask which group to use, carrying the content and the nonce."""
+    view = group_modal(groups)
+    if content is not None:
+        text = (*plain_document(content.title), *document_of(content, "description"))
+        link = next(iter(content.links), "")
+        view = group_modal(groups, document=text, permalink=link)
+    view.private_metadata = merge_metadata(view.private_metadata, {"n": nonce})
+    return view

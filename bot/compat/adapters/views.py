@@ -1,6 +1,7 @@
 """Adapters for views whose arguments have changed."""
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from datetime import date
 from typing import Any
 
@@ -15,9 +16,10 @@ from slack_sdk.models.blocks import (
 from slack_sdk.models.views import View
 
 from bot.compat.adapters import joining
+from bot.domain.common.records import LongText
 from bot.domain.group.clusters import Cluster, Theme
 from bot.domain.group.models import DEFAULT_LICENCE, Sig
-from bot.domain.group.settings import STEPS, SettingsValues
+from bot.domain.group.settings import DECLARED, STEPS, SettingsValues
 from bot.domain.matching import Offer
 from bot.domain.meetings import Meeting
 from bot.domain.overview.reports import YearReport
@@ -29,9 +31,10 @@ from bot.domain.surveys import SurveyView
 from bot.features.registry import HELP
 from templates.common import expandable, menus
 from templates.common.forms import RecordModalState
-from templates.common.messages import Post, paragraph, section
+from templates.common.messages import Post, blocks_of, paragraph, section
 from templates.common.text import mrkdwn
 from templates.group import modals as group_modals
+from templates.group.modals import text_of
 from templates.matching import offers
 from templates.matching.messages import practice_offers
 from templates.meetings import calendars as calendar_views
@@ -42,6 +45,8 @@ from templates.practices.form import PracticeModalState
 from templates.recommendations import messages as recommendation_messages
 from templates.recommendations import modals as recommendation_modals
 from templates.surveys import modals as survey_modals
+
+_FIRST_OBJECTIVES = 1500
 
 
 def more_time(about: survey_modals.SurveyModalState, found: SurveyView) -> View:
@@ -67,15 +72,28 @@ def offer_modal(
 def setting_inputs(
     names: Iterable[str], typed: SettingsValues, *, is_new: bool
 ) -> Iterator[InputBlock]:
-    """Yield the inputs, which are now the same for new and existing groups."""
-    return group_modals.setting_inputs(names, typed)
+    """Yield the inputs; a new group has shorter objectives and no licence warning."""
+    for name in names:
+        spec = DECLARED.get(name)
+        if is_new and spec and isinstance(spec.kind, LongText):
+            spec = replace(spec, kind=replace(spec.kind, limit=_FIRST_OBJECTIVES))
+            yield group_modals._input(spec, text_of(typed, name))
+            continue
+        (block,) = group_modals.setting_inputs([name], typed)
+        if is_new and name == "licence" and block.hint:
+            warning = group_modals._LICENCE_WARNING
+            block.hint.text = block.hint.text.removesuffix(warning)
+        yield block
 
 
 def shared(
     practice: Practice, *, greeting: str = "", asks_cluster: bool = False
 ) -> Post:
-    """Confirm a shared idea; newcomers are now greeted in a message of its own."""
+    """Confirm a shared idea, after any greeting."""
     post = short_form.shared_as_idea(practice, DEFAULT_LICENCE)
+    if greeting:
+        blocks = blocks_of(greeting, post.blocks)
+        post = Post(text=f"{greeting}\n{post.text}", blocks=blocks)
     if asks_cluster:
         return short_form.with_cluster_request(post, practice.sig_id)
     return post

@@ -223,9 +223,15 @@ def count_unanswered_emails(
     session: Session, sig_id: int, person_id: int, *, recipient: str, since: datetime
 ) -> int:
     """Count the questions sent since then and since they last worked on a practice."""
-    del recipient  # follows from the person
-    total = unanswered.count_unanswered(session, sig_id, person_id)
-    return total - unanswered.count_unanswered(session, sig_id, person_id, before=since)
+    is_sent = (col(OutboxRow.recipient) == recipient) & (col(OutboxRow.due_at) > since)
+    return count_since_active(
+        session,
+        sig_id,
+        person_id,
+        object_kind="practice",
+        matching=unanswered._is_question(person_id) & is_sent,
+        before=None,
+    )
 
 
 def deadlines(

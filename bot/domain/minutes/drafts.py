@@ -326,7 +326,8 @@ class Correction:
     """The whole text that is proposed in place of a revision of the minutes.
 
     ``lost`` are the earlier edits that resent notes have no place for. A typed text
-    has its author's ``reason``, and the records that it ``takes_in``.
+    has its author's ``reason``, and the records that it ``takes_in``. Only
+    ``bot.compat`` uses ``former_merge``, to keep a script's choices between calls.
     """
 
     revision: int
@@ -334,6 +335,7 @@ class Correction:
     lost: tuple[TextChange, ...] = ()
     reason: str = ""
     takes_in: MinutesCoverage | None = None
+    former_merge: dict[str, object] = field(default_factory=dict, compare=False)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
