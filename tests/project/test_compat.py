@@ -158,8 +158,6 @@ RELEASES = sorted(
 )
 ADAPTERS = sorted((ROOT / "bot/compat/adapters").glob("[!_]*.py"))
 UNUSED_ARGUMENTS = {
-    "documents.visit(_)",  # nor did the release use these two
-    "reminders.load_open_actions(_)",
     "paper_import.draft_with_edits(purposes)",  # the text has every edit
     "paper_import.reimport_of(purposes)",
     "search.index_group(sig_id)",  # everything that has changed is indexed
@@ -236,7 +234,8 @@ def test_every_adapter_module_has_a_recorded_call():
 def unused_arguments(function):
     arguments = {n.arg for n in ast.walk(function.args) if isinstance(n, ast.arg)}
     names = (node for node in ast.walk(function) if isinstance(node, ast.Name))
-    return arguments - {"self", *(n.id for n in names if isinstance(n.ctx, ast.Load))}
+    used = {name.id for name in names if isinstance(name.ctx, ast.Load)}
+    return arguments - used - {"self", "_"}
 
 
 @pytest.mark.extended
