@@ -77,7 +77,7 @@ def form_command(
     url = load_database_url(database_url)
     themes = DEFAULT_THEMES
     group = None
-    if migrate.present(url):  # use the group's themes if there is a group
+    if migrate.is_current(url) or (sig and migrate.present(url)):
         with current_database(url) as database:
             themes, group = practices.offline_form_themes(database, sig)
     elif sig is not None:

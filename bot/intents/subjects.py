@@ -36,6 +36,8 @@ _VERBS = f"{say.SHOW}, {say.LIST}, {say.CHANGE}, {say.REMOVE}, {say.EXPORT}"
 _CHANGE_WORDS = frozenset(
     f"{say.CREATE}, {say.CHANGE}, {say.REMOVE}, {say.POSTPONE}, publish".split(", ")
 )
+# An export would guess its format, and /sig has no one subject.
+_KEEPS_ERROR = re.compile(r"/\w+ export|/sig")
 _COMMAND = re.compile(
     rf"(?:{_VERBS.replace(', ', '|')}|accept|approve|reject|status|about|latest|newest"
     r"|recent|any\w*|my|am I|wh\w+|how|is|has|was|did|deadlines?|overdue|completed)\b"
@@ -99,7 +101,7 @@ def is_other_reading(invocation: Invocation, failed: str) -> bool:
         return False
     return (
         failed.startswith(invocation.command)
-        and ("export" in failed or not invocation.about.startswith("export"))
+        and not _KEEPS_ERROR.match(invocation.line)
         and not set(invocation.line.split()) <= set(failed.split())
         and set(REFERENCE.findall(failed)) <= set(REFERENCE.findall(invocation.line))
     )

@@ -102,7 +102,7 @@ def change(
     selected = (
         membership.role if membership and membership.role in roles else Role.MEMBER
     )
-    by_name = {role.replace("_", " "): role for role in roles}
+    by_name = {role.replace("_", " "): Role(role) for role in roles}
     selected = by_name.get(typed.rpartition("> ")[2].lower(), selected)
     blocks = (
         (

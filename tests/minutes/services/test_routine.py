@@ -58,6 +58,7 @@ def test_members_tasks_and_agreements_are_ticked(group):
         "Action: Piet books the hotel": ["Book the hotel"],
         "Action: Piet makes a model NDA for 22/03": ["Make a model NDA"],
         "Action: Flyer: Prepare a flyer. (Piet)": ["Prepare a flyer"],
+        "Action: Cover Photo: Choose a cover photo. (Piet)": ["Choose a cover photo"],
         "Action: Flyer: Prepare it. (Piet)": ["Flyer: Prepare it"],
         "The group will meet again on 8 March.": [],
         "Piet will write the note until 22.03.": ["Write the note"],
@@ -299,3 +300,11 @@ def test_speakers_are_offered_as_present(group):
     for text, clusters in cases.items():
         expected = group.preview(2, f"{text}\nDecision: Buy a van").draft.expected
         assert expected.present[:1] == clusters
+
+
+def test_reports_in_one_paragraph_are_separate(group):
+    text = f"{NOTES}2. Open actions\nBook a room is done. Send the logos is done."
+
+    items = group.preview(2, text).draft.items
+
+    assert [item.numbers for item in items] == [(1,), (2, 3)]

@@ -25,7 +25,9 @@ def run(sqlite_database, sqlite_url, tmp_path, monkeypatch):
     return call
 
 
-@pytest.mark.parametrize("command", ["whitepaper check", "practice form", "export out"])
+@pytest.mark.parametrize(
+    "command", ["whitepaper check", "practice form --sig 1", "export out"]
+)
 @pytest.mark.parametrize(
     ("revision", "advice"), [("0001", "Run: convenor migrate"), ("9999", "newer")]
 )

@@ -326,9 +326,9 @@ def as_sentence(text: str) -> str:
 def _without_label(text: str) -> str:
     """Drop a label that the task repeats, as in "Flyer: Prepare a flyer"."""
     label, _, task = text.partition(": ")
-    is_repeated = starts_with_verb(task) and set(name_words(label)) <= set(
-        name_words(task)
-    )
+    is_task = starts_with_verb(task) or (label.istitle() and task[:1].isupper())
+    words = set(name_words(label))
+    is_repeated = is_task and words and words <= set(name_words(task))
     return task if is_repeated else text
 
 

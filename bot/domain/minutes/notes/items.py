@@ -144,7 +144,8 @@ class ItemCollector:
         if is_nested and not is_separate:
             self._guess(line)
         elif self._section in _LISTS and not self._is_formal(line):
-            self._add_list_entry(line)
+            for entry in _entries_of(line, self._section):
+                self._add_list_entry(entry)
         elif self._section not in ATTENDANCE and line.checked is not None:
             self._collect(self._reader.read(line.text), line)
         elif not self._add_commitment(line):
@@ -521,6 +522,15 @@ class ItemCollector:
             self._actions.append((self._list, item))
             self._has_actions_in_text |= not line.cells
             self._item = line
+
+
+def _entries_of(line: NotesLine, section: NotesSection) -> list[NotesLine]:
+    """Split a review's paragraph if several of its sentences report finished work."""
+    is_review = section is NotesSection.REVIEW
+    sentences = prose.split_statements(line.text) if is_review else []
+    if sum(map(is_reported_done, sentences)) > 1:
+        return [replace(line, text=sentence) for sentence in sentences]
+    return [line]
 
 
 def _as_offered(action: ProposedAction) -> ProposedAction:

@@ -79,7 +79,7 @@ def _opening(
     indexes: Sequence[int], prose: dict[int, Passage], words: int
 ) -> list[int]:
     """Return the first passages, up to the one that reaches a number of words."""
-    taken = []
+    taken: list[int] = []
     for at in indexes:
         if words <= 0 or (taken and prose[at].words > words + _OVERRUN):
             break
