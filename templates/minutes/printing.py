@@ -168,9 +168,12 @@ def _is_listed_guest(name: str, attendance: str) -> bool:
 def _with_listed_owner(row: ActionRow, entries: Mapping[str, Entry]) -> ActionRow:
     """Keep the organisation of an owner who has since been erased."""
     entry = entries.get(f"A-{row.numbers[0]}")
-    if row.owner or entry is None or NO_OWNER in entry.details:
+    if entry is None or NO_OWNER in entry.details:
         return row
-    return replace(row, owner=_AFTER_OWNER.split(entry.details)[0])
+    listed = _AFTER_OWNER.split(entry.details)[0]
+    before, now = (set(re.split(", | and ", each)) for each in (listed, row.owner))
+    has_lost_one = now < before and not row.numbers[1:]
+    return replace(row, owner=listed) if has_lost_one or not row.owner else row
 
 
 def _with_remarks(attendance: str, remarks: str) -> str:

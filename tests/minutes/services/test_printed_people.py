@@ -4,6 +4,7 @@ from datetime import date
 
 import pytest
 
+from bot.services.overview import privacy
 from templates.minutes import printing
 
 from support.databases import stored
@@ -64,3 +65,20 @@ def test_guest_who_is_named_is_not_counted_as_well(group):
 
     assert "Also present: Piet Sousa." in group.printed(2)
     assert "Invited guests" not in group.printed(2)
+
+
+@pytest.mark.parametrize("owners", ["Piet and Anna", "Anna and Piet"])
+def test_erased_co_owners_cluster_stays_in_the_minutes(group, owners):
+    group.save(2, f"Action: {owners} to pay the bill")
+    group.save(3, "A-2 done")
+
+    def rows():
+        lines = f"{group.printed(2)}\n{group.printed(3)}".split("\n")
+        return [line for line in lines if line.startswith("| A-2")]
+
+    before = rows()
+    (piet,) = stored.column(group.database, "person.id", user_id="UOTHER")
+    group.do(privacy.erase, person_id=piet, names=["Piet Sousa"])
+
+    assert len(before) == 2
+    assert rows() == before
