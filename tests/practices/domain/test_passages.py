@@ -266,13 +266,15 @@ def test_large_figure_stays_with_its_sentence():
     assert "300+ GPs use it." in extract_body(document).content.description
 
 
-def test_own_headings_give_way_to_the_papers_labels():
-    blocks = (*part("The challenges in night care"), *part("Calling by video"))
+@pytest.mark.parametrize("heading", ["Calling by video", "Methods"])
+def test_own_headings_give_way_to_the_papers_labels(heading):
+    title = block("A nurse by video", 20, level=1)
+    blocks = (title, *part("The challenges in night care"), *part(heading))
 
     content = suggested(Document(blocks=blocks)).content
 
     assert content.problem.startswith("The challenges in night care has step 0")
-    assert content.description.startswith("Calling by video has step 0")
+    assert content.description.startswith(f"{heading} has step 0")
 
 
 def test_grid_is_read_heading_by_heading():

@@ -99,7 +99,8 @@ def as_sections(passages: Iterable[Passage]) -> list[TextSection]:
             rebuilt = replace(rebuilt, topic="problem", heading="")
         elif sections and all(each.topic in _CHALLENGE for each in sections):
             # The paper's own label for the approach takes this heading's place.
-            rebuilt = rebuilt if rebuilt.topic else replace(rebuilt, heading="")
+            has_field = rebuilt.topic not in {"", "other"}
+            rebuilt = rebuilt if has_field else replace(rebuilt, heading="")
         sections.append(rebuilt)
     return sections
 
