@@ -16,7 +16,7 @@ from bot.cli.demo_group import CHANNEL, ZONE
 from bot.domain.common.clock import Clock
 from bot.domain.common.errors import ConvenorError
 from bot.domain.meetings.reminders import working_day_before
-from bot.playground.models import SlackFile, SlackMessage
+from bot.playground.models import SlackMessage
 from bot.playground.page.context import RenderContext, zone_named
 from bot.playground.page.text import mrkdwn, text_content
 from bot.playground.people import SimulatedUser
@@ -285,11 +285,14 @@ def _save_pictures(
 ) -> None:
     """Save the pictures that the Markdown links to; they follow in its thread."""
 
-    def attachments() -> list[SlackFile]:
-        replies = (m for m in chair.messages(CHANNEL) if m.thread_ts == draft.ts)
-        return [file for reply in replies for file in reply.files]
+    def is_complete() -> bool:
+        latest = _latest_draft(chair)
+        return latest is not None and "*Edition " in latest.text
 
-    for file in stage.slack.wait_until(attachments, _DRAFT_SECONDS):
+    # Without the package for charts there are none, so wait for the final message.
+    stage.slack.wait_until(is_complete, _DRAFT_SECONDS)
+    replies = (m for m in chair.messages(CHANNEL) if m.thread_ts == draft.ts)
+    for file in (file for reply in replies for file in reply.files):
         if file.name.endswith(".zip"):
             ZipFile(BytesIO(chair.download(file))).extractall(directory)
         elif file.name.endswith((".png", ".jpg")):
