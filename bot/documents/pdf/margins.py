@@ -82,7 +82,7 @@ def split_margins(pages: Sequence[Sequence[Line]], body_size: float) -> Pages:
 
 
 def with_repeats_aside(pages: Sequence[Sequence[Line]]) -> list[list[Line]]:
-    """Mark the lines that stand in the same place on most pages, such as page tabs."""
+    """Mark lines that recur in the same position on most pages, such as page tabs."""
 
     def place(line: Line) -> tuple[str, int]:
         return line.text, round(line.baseline)
