@@ -300,8 +300,12 @@ def test_skipping_days_sends_due_reminder(sign_in):
     # The reminder is due on the next working day.
     for _ in range(3):
         before = today.inner_text()
-        chair.get_by_role("button", name="Skip to next day").click()
+        # The date changes at midnight, before the morning's messages are sent.
+        with chair.expect_response(lambda r: "pass_day" in (r.request.post_data or "")):
+            chair.get_by_role("button", name="Skip to next day").click()
         expect(today).not_to_have_text(before)
+        chair.reload()
+        expect(find_message(chair, "M-12").first).to_be_visible()
         if find_message(chair, "Reminder: M-12").count():
             break
 

@@ -74,7 +74,7 @@ def paper(sqlite_database):
     return seed_paper(sqlite_database)
 
 
-def preview_upload(paper, content, name="ours.docx"):
+def preview_upload(paper, content, name="ours.md"):
     data = content.encode() if isinstance(content, str) else content
     group = paper.group
     file = uploads.read_upload(group.database, group.sig.id, data, name=name).plain
@@ -86,7 +86,7 @@ def preview_upload(paper, content, name="ours.docx"):
     )
 
 
-def import_upload(paper, content, name="ours.docx"):
+def import_upload(paper, content, name="ours.md"):
     result = paper.apply_import(preview_upload(paper, content, name))
     assert result.is_applied
     return result.plan
