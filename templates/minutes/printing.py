@@ -26,6 +26,7 @@ from templates.common.text import markdown_inline
 from templates.common.words import long_date
 from templates.minutes import document
 from templates.minutes.action_table import final_table, without_tables
+from templates.minutes.own_notes import with_layout
 from templates.whitepaper.documents import pdf
 from templates.whitepaper.documents.pages import DESIGN
 from templates.whitepaper.documents.word_export import word
@@ -123,8 +124,9 @@ def for_reading(record: MinutesSource) -> str:
     day = record.meeting.starts_local.date()
     entries = read_entries(body)
     rows = [_with_listed_owner(row, entries) for row in record.action_table]
+    printed = with_layout(printable(text), record.meeting)
     parts = [
-        _ONLY_REFERENCE.sub("", _without_named_guests(printable(text), record)),
+        _ONLY_REFERENCE.sub("", _without_named_guests(printed, record)),
         final_table(rows, typed, day),
         *_approvals(record, text),
     ]

@@ -301,7 +301,7 @@ def test_skipping_days_sends_due_reminder(sign_in):
     for _ in range(3):
         before = today.inner_text()
         # The date changes at midnight, before the morning's messages are sent.
-        with chair.expect_response(lambda r: "pass_day" in (r.request.post_data or "")):
+        with chair.expect_response(re.compile("/act/pass_day")):
             chair.get_by_role("button", name="Skip to next day").click()
         expect(today).not_to_have_text(before)
         chair.reload()

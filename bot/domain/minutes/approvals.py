@@ -13,7 +13,7 @@ _QUALIFIER = (
     r"(?:the|last|previous|earlier|draft|meetings?(?:'s)?|of|from|for|held|on|and|as"
     r"|to|that|it|we|group|members|was|were|are|be|been|have|a|an|true|accurate"
     r"|correct\w*|record|unanimously|with(?:out)?|no|one|changes?|amend\w+|circulated"
-    r"|is|signed|resolved|m-\d+|\d+(?:st|nd|rd|th)?|(?:jan|febr)uary|march|april|may"
+    r"|comments?|is|signed|resolved|m-\d+|\d+(?:st|nd|rd|th)?|(?:jan|febr)uary|march|april|may"
     rf"|june|july|august|\w+ber|(?:{_APPROVE})\w*|{_MINUTES})"
 )
 _REFERENCE = re.compile(r"\b[MR]-\d{1,6}\b")

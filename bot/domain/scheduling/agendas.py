@@ -34,6 +34,8 @@ from bot.domain.meetings.models import (
 )
 from bot.domain.practices import Practice
 
+OTHER_BUSINESS = frozenset({"aob", "any other business"})
+
 
 class StandingItemKind(StrEnum):
     """The standing items, in order. Each is skipped if the agenda has its type."""
@@ -237,7 +239,7 @@ def before_other_business(
 
 
 def _is_other_business(item: AgendaItem) -> bool:
-    is_named = item.title.casefold() in {"aob", "any other business"}
+    is_named = item.title.casefold() in OTHER_BUSINESS
     return is_named or item.kind == AgendaKind.AOB
 
 

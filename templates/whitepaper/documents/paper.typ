@@ -16,6 +16,7 @@
 #let tint = rgb(paper.tint)
 #let fonts = ("Open Sans", "Libertinus Serif", "DejaVu Sans Mono", "New Computer Modern")
 #let margin = 24mm
+#let margin-top = 26mm
 #let long-month = regex("January|February|April|August|September|October|November|December")
 
 #set document(
@@ -368,7 +369,7 @@
 
 #set page(
   paper: "a4",
-  margin: (x: margin, top: 26mm, bottom: 24mm),
+  margin: (x: margin, top: margin-top, bottom: margin),
   numbering: "1",
   header: context {
     set text(size: 7.5pt, fill: quiet)
@@ -398,6 +399,20 @@
     )
   },
 )
+
+// Minutes that would spill a few lines onto another page are set a little tighter.
+#show: body => if not is-flowing { body } else { context {
+  let height = measure(body, width: page.width - 2 * margin).height
+  let pages = height / (page.height - margin-top - margin)
+  // Each page break wastes some room.
+  let needed = pages + 0.04 * calc.max(0, calc.round(pages) - 1)
+  let spills = needed > 1 and calc.fract(needed) < 0.08
+  set par(leading: 0.55em, spacing: 0.95em) if spills
+  set list(spacing: 0.7em) if spills
+  set table.cell(inset: (x: 3.4pt, y: 3.8pt)) if spills
+  show heading.where(level: 1): set block(above: 13pt, below: 8pt) if spills
+  body
+} }
 
 #if is-short {
   logo

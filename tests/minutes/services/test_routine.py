@@ -47,6 +47,11 @@ def test_members_tasks_and_agreements_are_ticked(group):
         "Lisbon to host the workshop.": ["Host the workshop"],
         "Website: Piet to update it.": ["Update it (Website)"],
         "It is cheap. Agreed to print 200 copies.": ["Agreed to print 200 copies"],
+        "2. Open actions\nPiet to pay the bill by 30 May.": ["Pay the bill"],
+        "2. Open actions\nPiet to pay the bill.": [],
+        "Piet drafts the letter by 24/5.": ["Draft the letter"],
+        "Piet sent an offer that expires by 24/5.": [],
+        "The white paper was approved.": ["The white paper was approved"],
         "Piet will be away.": [],
         "Piet will probably call the printer.": [],
         "If it rains, Piet will order a tent.": [],
@@ -249,7 +254,7 @@ def test_rough_apologies_and_deadlines_are_read(group):
     assert draft.items[0].due == date(2027, 3, 22)
 
 
-def test_save_asks_about_a_members_deadline_in_other_words(group):
+def test_members_deadline_in_other_words_is_ticked_or_asked_about(group):
     cases = {
         "Piet checks the funding until end of March.": 1,
         "-> Piet: foresee a sandwich lunch (deadline 5/03)": 1,
@@ -262,7 +267,8 @@ def test_save_asks_about_a_members_deadline_in_other_words(group):
         "Anna has no time, and Piet agreed to take over the room.": 0,
     }
     for text, expected in cases.items():
-        assert len(group.preview(2, NOTES + text).draft.overlooked) == expected, text
+        items = group.preview(2, NOTES + text).draft.items
+        assert sum(i.selected or i.is_untouched for i in items) == expected, text
 
 
 def test_next_meeting_is_a_question_if_the_notes_may_change_it(group):
@@ -308,3 +314,51 @@ def test_reports_in_one_paragraph_are_separate(group):
     items = group.preview(2, text).draft.items
 
     assert [item.numbers for item in items] == [(1,), (2, 3)]
+
+
+@pytest.mark.essential
+def test_plain_statement_approves_the_last_minutes(group):
+    month = f"{group.record(1).meeting.starts_local:%B}"
+    cases = {
+        f"The {month} minutes were approved.": True,
+        f"{month} minutes ok. We went on.": True,
+        "- Previous minutes approved, no comments": True,
+        "1. Minutes of M-1: approved": True,
+        "The July minutes were approved.": False,
+        "The minutes of M-7 were approved.": False,
+        "The minutes were not approved.": False,
+        "No minutes were approved.": False,
+        "Minutes to be approved": False,
+        "Minutes approved?": False,
+        "~~Minutes approved~~": False,
+        "Approval of the minutes": False,
+        "The board's minutes were approved.": False,
+    }
+    for text, is_approved in cases.items():
+        draft = group.preview(2, NOTES + text).draft
+        assert [each.selected for each in draft.approvals] == [is_approved], text
+        assert bool(draft.open_rows) != is_approved, text
+        assert not (is_approved and draft.items), text
+
+
+@pytest.mark.essential
+def test_action_that_is_reported_as_done_starts_ticked(group):
+    cases = {
+        "Anna found a room, done.": True,
+        "Anna confirmed that the room has been booked.": True,
+        "The room booking is complete. It was cheap.": True,
+        "The room has not been booked.": False,
+        "The room hasn't been booked.": False,
+        "Nobody has booked the room.": False,
+        "Anna asked whether the room has been booked.": False,
+        "We start when the room is booked.": False,
+        "The room should have been booked.": False,
+        "The room is booked, but only for the morning.": False,
+        "The room has been cleaned.": False,
+        "The room is closed.": False,
+        "The flyer is done, the room comes later.": False,
+        "The logos are done.": False,  # perhaps not by every cluster
+    }
+    for text, is_done in cases.items():
+        listed = group.preview(2, NOTES + text).draft.to_review
+        assert any(item.selected for item in listed) == is_done, text

@@ -44,3 +44,8 @@ def test_only_comment_has_room():
     commented = row.replace("| |", f"| {comment} |")
 
     assert "Waiting for an answer from" in "".join(pages(HEADER + row * 9 + commented))
+
+
+def test_last_page_never_has_only_the_closing_line():
+    for rows in range(3, 9):
+        assert "A-1" in pages(f"{HEADER}{ROW * rows}\nWe meet in May.")[-1], rows

@@ -356,7 +356,11 @@ class ItemCollector:
             is_item = is_task or (line.is_bullet and not line.text.endswith("?"))
             if action.owners and prose.is_announcement(line.text):
                 is_item = False
-            is_new = is_item and section is not NotesSection.REVIEW
+            is_old = section is NotesSection.REVIEW and not (
+                self._is_ahead(action)
+                and prose.find_assignment(line.text, self._reader.people)
+            )
+            is_new = is_item and not is_old
             if self._subheading and is_done(self._subheading[0].text):  # "Completed"
                 action = replace(action, is_done=True)
             for entry in actions if actions[1:] else [action]:
@@ -464,7 +468,10 @@ class ItemCollector:
             has_room = is_statement and len(self._guessed_actions) < MAX_GUESSES
             if has_room and (is_task or has_owner_and_deadline(sentence, self._reader)):
                 action = self._reader.read(sentence)
-                self._guessed_actions.append(replace(action, selected=False))
+                if not (is_task or line.is_struck) and starts_with_verb(action.text):
+                    self._assigned.append(action)  # "Jo books it by 3 May"
+                else:
+                    self._guessed_actions.append(replace(action, selected=False))
         self._add_prose(" ".join(others))
 
     def _add_assigned(self, sentence: str, line: NotesLine) -> bool:
@@ -477,11 +484,13 @@ class ItemCollector:
             return False
         topic, task = found
         for action in read_tasks(task, self._reader):
-            is_ahead = action.due and action.due > self._reader.held_on
-            is_new = is_ahead or self._section is not NotesSection.REVIEW
-            firm = replace(action, selected=bool(is_new) and not action.is_done)
+            is_new = self._is_ahead(action) or self._section is not NotesSection.REVIEW
+            firm = replace(action, selected=is_new and not action.is_done)
             self._assigned.append(with_topic(firm, topic or line.agenda_item))
         return True
+
+    def _is_ahead(self, action: ProposedAction) -> bool:
+        return action.due is not None and action.due > self._reader.held_on
 
     def _add_prose(self, text: str) -> None:
         if self._section is not NotesSection.UNDECIDED:

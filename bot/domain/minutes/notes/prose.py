@@ -28,7 +28,8 @@ _GROUP_DECIDES = (
 )
 _IMPERSONAL = (
     rf"\b(?:{vocabulary.IT_WAS_DECIDED}(?=,? \S+ \S)"
-    r"|(?:accounts|payments?|invoices|budget|precept|report|policy|purchase|quote)"
+    r"|(?:accounts|payments?|invoices|budget|precept|report|policy|purchase|quote"
+    r"|paper|work plan)"
     r"(?: \S+){0,6}"
     r" (?:was|were) (?:\w+ and )?(?:approved|adopted|authorised)(?! by| at| in| last)"
     r"|(?<=\w - )(?:approved|agreed)(?=\.?$))\b"

@@ -9,11 +9,12 @@ from bot.domain.actions import ActionStatus
 from bot.domain.actions.models import FINISHED
 from bot.domain.common.permissions import Permission
 from bot.domain.meetings import Attendance, Meeting, MinutesStatus
-from bot.domain.minutes import outcomes, questions
+from bot.domain.minutes import outcomes, questions, reports
 from bot.domain.minutes.answers import WHO_CAME, UnclearRow
 from bot.domain.minutes.approvals import (
     LAST_MINUTES,
     mentioned_approvals,
+    only_approves_minutes,
 )
 from bot.domain.minutes.candidates import candidates_of
 from bot.domain.minutes.comment_cells import CHANGE, find_comments
@@ -76,13 +77,18 @@ def _maybe_finished(
     items: Sequence[NotesItem], draft: NotesDraft
 ) -> Iterator[NotesItem]:
     """Yield the actions that were due, and any others that free notes touch on."""
-    lines = [] if draft.is_template else draft.text[:_SEARCHED_TEXT].split("\n")
-    written = set[str]().union(*map(keywords, lines))
+    text = _free_text(draft)
+    written = set[str]().union(*map(keywords, text.split("\n")))
+    finished = [*reports.finished_actions(text, items)] if items else []
     for item in items:
         words = keywords(item.outcome.text)
         is_due = (item.outcome.due or date.max) <= draft.held_on
         if is_due or len(words & written) > len(words) * _SHARE_OF_WORDS:
-            yield item
+            yield replace(item, selected=item in finished)
+
+
+def _free_text(draft: NotesDraft) -> str:
+    return "" if draft.is_template else draft.text[:_SEARCHED_TEXT]
 
 
 def _with_changes(
@@ -172,6 +178,9 @@ def _with_approval(
         replace(each, obstacle=each.obstacle or revisions.obstacle(work, each, names))
         for each in offers
     ]
+    draft = replace(draft, approvals=tuple(offers))
+    if may_approve and not draft.correction:
+        draft = _with_stated_approval(draft)
     asked = {row.subject for row in draft.unclear}
     rows = (
         UnclearRow(
@@ -180,11 +189,30 @@ def _with_approval(
             written="",
             is_approval=True,
         )
-        for each in offers
+        for each in draft.approvals
         if may_approve and each.is_minutes and each.ref not in asked
         if not (each.selected or each.is_refused or each.is_reversal or each.obstacle)
     )
-    return replace(draft, approvals=tuple(offers), unclear=(*draft.unclear, *rows))
+    return replace(draft, unclear=(*draft.unclear, *rows))
+
+
+def _with_stated_approval(draft: NotesDraft) -> NotesDraft:
+    """Tick the approval that free notes state, instead of suggesting a decision."""
+    offers = [each for each in draft.approvals if each.is_minutes]
+    if len(offers) != 1 or offers[0].is_reversal or offers[0].obstacle:
+        return draft
+    if not reports.approves(_free_text(draft), offers[0]):
+        return draft
+    ticked = (
+        replace(each, selected=True) if each.is_minutes else each
+        for each in draft.approvals
+    )
+    items = (
+        item
+        for item in draft.items
+        if item.selected or item.numbers or not only_approves_minutes(item.text)
+    )
+    return replace(draft, approvals=tuple(ticked), items=tuple(items))
 
 
 def _with_untouched(

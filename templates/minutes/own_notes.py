@@ -1,0 +1,78 @@
+"""Lay out notes that were typed without the template like the rest of the minutes."""
+
+import html
+import re
+from collections.abc import Collection, Iterator
+
+from bot.domain.common.folding import fold_aligned
+from bot.domain.meetings import Meeting
+from bot.domain.minutes.edits import attendance_of
+from bot.domain.minutes.notes import vocabulary
+from bot.domain.scheduling.agendas import OTHER_BUSINESS
+from templates.common.text import HARD_BREAK
+from templates.minutes.markdown import editable
+
+_NOTES = "\n## Notes\n\n"
+_TITLE_WORDS = "notes minutes meeting call recap monthly of the from on"
+_ROLL = rf"\W*(?:{vocabulary.PRESENT}|{vocabulary.ABSENT})\W*:\W*\w.*"
+_NUMBERED = re.compile(r"\d{1,2}[.)] ")
+# A few words, without the punctuation of a sentence or the number of a record.
+_TOPIC = re.compile(r"[^\W\d][\w'&/-]*(?: [\w'&/-]+){0,5}:?")
+
+
+def with_layout(text: str, meeting: Meeting) -> str:
+    """Drop the notes' own title, move their attendance up, and mark their headings."""
+    head, separator, notes = text.partition(_NOTES)
+    if not separator:
+        return text
+    attendance = attendance_of(head + separator)
+    known = _title_words(head, meeting)
+    lines = notes.split("\n")
+    roll = []
+    while lines:
+        line = fold_aligned(html.unescape(lines[0]))
+        if attendance and vocabulary.pattern(_ROLL).fullmatch(line):
+            roll.append(lines[0].strip())
+        elif line.startswith(("|", "#", "-")) or not _words(line) <= known:
+            break
+        del lines[0]
+    if roll:
+        listed = attendance.rstrip()
+        head = head.replace(listed, f"{listed}\n\n{HARD_BREAK.join(roll)}", 1)
+    if "\n### " not in notes:
+        agenda = {item.title.casefold() for item in meeting.agenda}
+        lines = [*_with_headings(lines, agenda | OTHER_BUSINESS)]
+    notes = re.sub(r" *\n{2,}", "\n\n", "\n".join(lines)).strip()
+    return head + separator + notes if notes else head
+
+
+def _title_words(head: str, meeting: Meeting) -> set[str]:
+    """Return the words that a title can have without adding a fact."""
+    day = f"{meeting.starts_local:%A %a %b %d %m %-m %y}"
+    title = html.unescape(head.partition("\n## ")[0])
+    return _words(f"{title} {day} {_TITLE_WORDS}")
+
+
+def _words(text: str) -> set[str]:
+    return set(re.findall(r"\w+", fold_aligned(text)))
+
+
+def _with_headings(lines: list[str], agenda: Collection[str]) -> Iterator[str]:
+    plain = [_NOTES, *(editable(line).strip() for line in lines), "", ""]
+    for at, line in enumerate(lines, start=1):
+        below = plain[at + 1] or plain[at + 2]
+        if _is_heading(plain[at], plain[at - 1], below, agenda):
+            yield f"\n### {line.strip().removesuffix(':')}\n"
+        else:
+            yield line
+
+
+def _is_heading(line: str, above: str, below: str, agenda: Collection[str]) -> bool:
+    """Whether a few words introduce what is below them."""
+    title = _NUMBERED.sub("", line, count=1)
+    is_in_list = _NUMBERED.match(above) or _NUMBERED.match(below)
+    if is_in_list or not (below and _TOPIC.fullmatch(title)):
+        return False
+    if title != line or title.removesuffix(":").casefold() in agenda:
+        return True
+    return below.startswith("- ") or (not above and below.endswith("."))

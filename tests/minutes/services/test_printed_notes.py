@@ -1,0 +1,48 @@
+"""A chair's own notes are laid out like the rest of the printed minutes."""
+
+import pytest
+
+from support.meetings.monthly_minutes import after_first_minutes
+
+pytestmark = pytest.mark.extended
+
+
+@pytest.fixture
+def group(database):
+    return after_first_minutes(database, "Action: Anna to book a room")
+
+
+def printed(group, notes):
+    group.save(2, notes)
+    return group.printed(2)
+
+
+@pytest.mark.essential
+def test_title_and_attendance_are_not_repeated_under_notes(group):
+    text = printed(group, "Notes, Feb meeting\nPresent: Anna\nGuest: Jo\nIt rained.")
+
+    head, notes = text.split("## Notes\n\n")
+    assert notes.startswith("It rained.")
+    assert "Feb meeting" not in text
+    assert "Guest: Jo" in head.partition("## Present")[2]
+
+
+@pytest.mark.parametrize("line", ["Notes by Anna", "Meeting in Porto", "Guest: Jo"])
+def test_first_line_with_other_facts_stays(group, line):
+    assert f"## Notes\n\n{line}" in printed(group, f"{line}\nIt rained.")
+
+
+@pytest.mark.parametrize(
+    ("notes", "headings"),
+    [
+        ("1. Grid fees\nThey rose.\n2. Visit\n- It is far", 2),
+        ("Grid fees\n- They rose\nAOB\nNothing came up.", 2),
+        ("\nGrid fees\nThey rose.", 1),
+        ("1. Grid fees\n2. Visit\nBoth were hard.", 0),
+        ("1. Piet to call Jo\nIt is urgent.", 0),
+        ("Fees went up\nThey may fall.", 0),
+        ("Fees went up.\n- In Porto", 0),
+    ],
+)
+def test_topics_are_printed_as_headings(group, notes, headings):
+    assert printed(group, f"We began late.\n{notes}").count("\n### ") == headings
