@@ -266,6 +266,9 @@ def _with_action_number(notes: str, row: ActionRow) -> str:
         facts.append(f"now due {long_date(row.due)}")
     wording = min(row.written)
     found = _lines_with(notes, wording) or _lines_with(notes, wording.split(" (")[0])
+    if not found:  # "Draft it" was written as "Jo drafts it"
+        wording = wording.replace(" ", "s ", 1)
+        found = _lines_with(notes, wording)
     if found[1:] and row.due:
         found = [line for line in found if f" {row.due:%-d %B}" in line]
     if len(found) != 1 or f"A-{row.numbers[0]}" in found[0]:

@@ -49,7 +49,7 @@ def finished_actions(text: str, actions: Sequence[NotesItem]) -> Iterator[NotesI
 def _finishes(sentence: str, task: str) -> bool:
     """Whether a sentence is like "The list is done" or "It has been drafted"."""
     verb, _, rest = task.partition(" ") if starts_with_verb(task) else ("", "", task)
-    subject = keywords(rest)
+    subject = keywords(re.split(" (?:by|before) ", rest)[0])
     if len(subject & keywords(sentence)) * 2 <= len(subject):
         return False
     participles = _PARTICIPLE.findall(sentence)

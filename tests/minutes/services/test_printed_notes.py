@@ -46,3 +46,7 @@ def test_first_line_with_other_facts_stays(group, line):
 )
 def test_topics_are_printed_as_headings(group, notes, headings):
     assert printed(group, f"We began late.\n{notes}").count("\n### ") == headings
+
+
+def test_task_in_the_present_tense_has_its_number(group):
+    assert "24 May. (A-2)" in printed(group, "Piet drafts the letter by 24 May.")

@@ -362,3 +362,29 @@ def test_action_that_is_reported_as_done_starts_ticked(group):
     for text, is_done in cases.items():
         listed = group.preview(2, NOTES + text).draft.to_review
         assert any(item.selected for item in listed) == is_done, text
+
+
+def test_report_need_not_repeat_the_deadline(group):
+    group.save(2, "Action: Piet to list the operators by next meeting")
+
+    listed = group.preview(3, f"{NOTES}The operator list is complete.").draft.to_review
+
+    assert [item.numbers for item in listed if item.selected] == [(4,)]
+
+
+@pytest.mark.parametrize("heading", ["", "2. Open actions\n"])
+def test_handover_in_the_present_tense_is_no_new_action(group, heading):
+    text = f"{NOTES}{heading}Piet takes over the room, by 15 March."
+
+    items = group.preview(2, text).draft.items
+
+    assert [i.numbers for i in items if i.selected or i.is_untouched or i.is_asked] == [
+        (1,)
+    ]
+
+
+def test_report_in_a_review_is_only_ticked(group):
+    draft = group.preview(2, f"{NOTES}2. Open actions\nRoom is done.").draft
+
+    assert not draft.items
+    assert draft.unmentioned[FIRST_TO_REVIEW].selected

@@ -62,7 +62,7 @@ def with_questions(
     )
     items = sorted(others, key=lambda item: item.outcome.due or date.max)
     to_review = islice(_maybe_finished(items, draft), _MAX_TO_REVIEW)
-    draft = replace(draft, to_review=tuple(to_review))
+    draft = _without_reports(replace(draft, to_review=tuple(to_review)))
     return draft if draft.is_template else _with_changes(work, draft, items, names)
 
 
@@ -85,6 +85,17 @@ def _maybe_finished(
         is_due = (item.outcome.due or date.max) <= draft.held_on
         if is_due or len(words & written) > len(words) * _SHARE_OF_WORDS:
             yield replace(item, selected=item in finished)
+
+
+def _without_reports(draft: NotesDraft) -> NotesDraft:
+    """Drop items such as "The survey is done" if the list has that action ticked."""
+    ticked = [item for item in draft.to_review if item.selected]
+
+    def is_settled(item: NotesItem) -> bool:
+        is_report = item.is_done and not item.numbers
+        return is_report and any(reports.finished_actions(item.text, ticked))
+
+    return replace(draft, items=tuple(i for i in draft.items if not is_settled(i)))
 
 
 def _free_text(draft: NotesDraft) -> str:
@@ -116,7 +127,7 @@ def _with_changes(
 
 def _unless_asked(item: NotesItem, asked: Sequence[NotesItem]) -> NotesItem:
     """Untick a task such as "Take over the survey", which a question deals with."""
-    is_quoted = any(item.text.lower() in each.comment.lower() for each in asked)
+    is_quoted = any(keywords(item.text) <= keywords(each.comment) for each in asked)
     is_change = mentions(CHANGE, f"{item.text} {item.remark}") or not item.owners
     if (
         is_quoted
