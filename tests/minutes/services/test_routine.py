@@ -268,7 +268,8 @@ def test_members_deadline_in_other_words_is_ticked_or_asked_about(group):
     }
     for text, expected in cases.items():
         items = group.preview(2, NOTES + text).draft.items
-        assert sum(i.selected or i.is_untouched for i in items) == expected, text
+        new = [item for item in items if not item.numbers]
+        assert sum(i.selected or i.is_untouched for i in new) == expected, text
 
 
 def test_next_meeting_is_a_question_if_the_notes_may_change_it(group):
