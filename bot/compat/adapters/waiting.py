@@ -103,7 +103,8 @@ def pauses(session: Session, sig_id: int) -> Mapping[int, date | None]:
 
 def pause(session: Session, sig_id: int, person_id: int, *, until: date | None) -> None:
     """Pause a person's reminders until a date, or turn their digest off."""
-    del sig_id  # settings apply to all groups
+    if not member_rows.any_membership(session, sig_id, person_id):
+        return
     person = member_rows.person(session, person_id)
     if until is None:
         person = replace(person, wants_digest=False)
@@ -114,6 +115,8 @@ def pause(session: Session, sig_id: int, person_id: int, *, until: date | None) 
 
 def resume(session: Session, sig_id: int, person_id: int) -> None:
     """Resume a person's digest."""
+    if not member_rows.any_membership(session, sig_id, person_id):
+        return
     person = member_rows.person(session, person_id)
     resumed = replace(person, wants_digest=True, paused_until=None)
     member_rows.save_person(session, resumed)
