@@ -170,9 +170,10 @@ def _is_listed_guest(name: str, attendance: str) -> bool:
 def _with_listed_owner(row: ActionRow, entries: Mapping[str, Entry]) -> ActionRow:
     """Keep the organisation of an owner who has since been erased."""
     entry = entries.get(f"A-{row.numbers[0]}")
-    if entry is None or NO_OWNER in entry.details:
+    details = entry.details if entry else row.earlier_details
+    if not details or NO_OWNER in details:
         return row
-    listed = _AFTER_OWNER.split(entry.details)[0]
+    listed = _AFTER_OWNER.split(details)[0]
     before, now = (set(re.split(", | and ", each)) for each in (listed, row.owner))
     has_lost_one = now < before and not row.numbers[1:]
     return replace(row, owner=listed) if has_lost_one or not row.owner else row

@@ -128,3 +128,16 @@ def test_channel_is_not_read_in_place_of_a_deleted_thread(chair):
 
     assert "Buy a van" in reply
     assert "lunch" not in reply
+
+
+@pytest.mark.parametrize("days", [0, 3])
+def test_saved_preview_loses_its_buttons(chair, days):
+    chair.upload("notes.txt", NOTES.encode())
+    if days:
+        everyday.pass_days(chair.group, days)
+
+    press(chair, "Save and post minutes")
+
+    assert not [
+        each for each in chair.messages() if "Save and post" in str(each.blocks)
+    ]

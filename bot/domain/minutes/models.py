@@ -129,7 +129,7 @@ class ActionRow:
 
     ``written`` are its wordings in the notes, and ``amended`` the fields that were
     saved with other values than the notes have. ``is_assigned`` means that they name
-    its owner.
+    its owner. ``earlier_details`` are from the earlier minutes that assigned it.
     """
 
     numbers: tuple[int, ...]
@@ -141,6 +141,7 @@ class ActionRow:
     amended: frozenset[str] = frozenset()
     is_assigned: bool = False
     evidence: str = ""
+    earlier_details: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -3,6 +3,7 @@
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime, time
+from functools import cache
 
 from bot.domain.actions import ALL_CLUSTERS, ActionItem, ActionStatus
 from bot.domain.actions.rules import ActionChange
@@ -10,6 +11,7 @@ from bot.domain.actions.statements import (
     Statement,
     StatementKind,
     compute_action,
+    in_force,
     origin_of,
     owners_of,
     sources_of,
@@ -19,7 +21,7 @@ from bot.domain.common.references import RecordKind, label
 from bot.domain.group.cluster_profiles import sort_clusters
 from bot.domain.meetings import Meeting
 from bot.domain.meetings.decisions import RecordedDecision
-from bot.domain.minutes import MinutesSource
+from bot.domain.minutes import MinutesSource, latest_version
 from bot.domain.minutes.action_table import action_rows_of
 from bot.domain.minutes.corrections import imports_in_force
 from bot.domain.minutes.history import (
@@ -28,6 +30,8 @@ from bot.domain.minutes.history import (
     minuted_at,
     unrecorded_wording,
 )
+from bot.domain.minutes.lists import read_entries
+from bot.domain.minutes.models import ActionRow
 from bot.domain.minutes.notes.actions import read_due
 from bot.domain.minutes.notes.vocabulary import NEXT_MEETING, mentions
 from bot.services import decisions
@@ -297,9 +301,33 @@ def with_action_table(work: UnitOfWork, record: MinutesSource) -> MinutesSource:
     actions = {n: a for n, a in history.actions.items() if a.meeting not in later}
     names = owners.printed_names(work, history.parties)
     rows = action_rows_of(record, replace(history, actions=actions), names)
+    rows = _with_earlier_details(work, rows, history, meetings)
     planned = (each.next_meeting for each in imports_in_force(record.versions))
     next_day = next(filter(None, planned), None) or planned_after(work, meeting)
     return replace(record, action_table=tuple(rows), next_meeting=next_day)
+
+
+def _with_earlier_details(
+    work: UnitOfWork,
+    rows: Iterable[ActionRow],
+    history: History,
+    meetings: Sequence[Meeting],
+) -> Iterator[ActionRow]:
+    """Add how earlier minutes listed each action, since its owner may have left."""
+    ids = {each.number: each.id for each in meetings}
+
+    @cache
+    def details_in(number: int) -> dict[str, str]:
+        latest = latest_version(minutes_rows.versions(work.session, ids[number]))
+        entries = read_entries(latest.body if latest else "")
+        return {ref: entry.details for ref, entry in entries.items()}
+
+    for row in rows:
+        said = in_force(history.by_action[row.numbers[0]])
+        assigned = [s for s in said if "owners" in s.fields and s.at < history.blank.at]
+        number = assigned[-1].meeting if assigned and not row.is_assigned else None
+        details = details_in(number).get(f"A-{row.numbers[0]}", "") if number else ""
+        yield replace(row, earlier_details=details)
 
 
 def planned_after(work: UnitOfWork, meeting: Meeting) -> date | None:

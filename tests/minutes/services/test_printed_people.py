@@ -67,10 +67,11 @@ def test_guest_who_is_named_is_not_counted_as_well(group):
     assert "Invited guests" not in group.printed(2)
 
 
-@pytest.mark.parametrize("owners", ["Piet and Anna", "Anna and Piet"])
-def test_erased_co_owners_cluster_stays_in_the_minutes(group, owners):
+@pytest.mark.parametrize("owners", ["Piet and Anna", "Anna and Piet", "Piet"])
+@pytest.mark.parametrize("later", ["A-2 done", "We talked."])
+def test_erased_owners_cluster_stays_in_the_minutes(group, owners, later):
     group.save(2, f"Action: {owners} to pay the bill")
-    group.save(3, "A-2 done")
+    group.save(3, later)
 
     def rows():
         lines = f"{group.printed(2)}\n{group.printed(3)}".split("\n")
@@ -82,3 +83,12 @@ def test_erased_co_owners_cluster_stays_in_the_minutes(group, owners):
 
     assert len(before) == 2
     assert rows() == before
+
+
+def test_owner_who_was_taken_off_is_not_printed_again(group):
+    group.save(2, "Action: Piet and Anna to pay the bill")
+    group.save(3, write(group.template(3), "A-2", 2, "Anna"))
+    group.save(4, "We talked.")
+
+    for number in (3, 4):
+        assert "| Pay the bill | Tallinn Health Cluster |" in group.printed(number)
