@@ -34,7 +34,7 @@ from bot.domain.practices import PracticeContent
 from bot.domain.practices.lists import as_markdown
 from bot.domain.recommendations import Recommendation
 from bot.domain.whitepaper import TITLE_PAGE, Section, SectionMode, colours, prose
-from bot.domain.whitepaper.automatic_text.highlights import short_result
+from bot.domain.whitepaper.automatic_text.highlights import overview_result
 from bot.domain.whitepaper.document import CaseBox, Document, PrintedRecommendation
 from bot.domain.whitepaper.editions import CHART_FILES, PublicationKind, Stamp
 from bot.domain.whitepaper.models import SUMMARY
@@ -208,7 +208,7 @@ def environment(custom: CustomTemplates = NO_CUSTOM_TEMPLATES) -> Environment:
     env.filters |= {
         "block": markdown_block,
         "text": practice_text,
-        "result": short_result,
+        "result": overview_result,
         "link": markdown_link,
         "address": safe_url,
         "anchor": layout.anchor,

@@ -201,3 +201,20 @@ def test_withdrawn_name_is_a_change_but_a_newly_printed_stage_is_not(credit, is_
     old, new = without_new_facts([former, latest])
 
     assert (old == new) == is_same
+
+
+def test_long_result_in_an_earlier_draft_is_no_edit(paper):
+    result = "Donors came back."
+    text = f"We ask.\n\n**Results**\n\n{result}{' They gave more.' * 50}"
+    paper.add(replace(PANEL, title="Donors", description=text, evidence=result))
+    snapshot, as_of = paper.do(whitepaper.load_snapshot)
+    edition = documents.build_draft(snapshot, as_of=as_of).edition
+    old = edition.markdown.replace(f"{result} (…)", "See the full text.")
+    paper.do(whitepaper.save_edition, edition=replace(edition, markdown=old))
+
+    plan = paper.preview_import(old.replace("Ask early", "Ask now")).plan
+
+    assert old != edition.markdown
+    assert paper.preview_import(old).plan.changes_nothing
+    assert len(plan.records) == 1
+    assert not any([plan.generated, plan.bodies, plan.unplaced, plan.conflicts])

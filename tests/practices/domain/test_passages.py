@@ -284,3 +284,16 @@ def test_grid_is_read_heading_by_heading():
         boxes += [Box(0, top - 10, 80, top), *cells]
 
     assert reading_order(boxes, headings=(0, 3, 6)) == [*range(9)]
+
+
+@pytest.mark.parametrize("keeps_note", [True, False])
+def test_raised_mark_is_left_out_with_its_footnote(keeps_note):
+    text = "Each home has a room of 12 m² for the calls.² It is quiet.³"
+    note = block("²County survey of care homes, page 4")
+    document = story(block(text), *part("Night"), note)
+    passages = enumerate(passages_to_choose(document))
+    ticked = [at for at, each in passages if keeps_note or "survey" not in each.text]
+
+    description = extract_chosen(document, ticked).content.description
+
+    assert (text if keeps_note else text.replace(".²", ".")) in description

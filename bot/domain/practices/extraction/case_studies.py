@@ -1,5 +1,6 @@
 """Extracts a practice from a document: all of it, or the passages that are chosen."""
 
+import re
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 
@@ -22,6 +23,10 @@ CHECKLIST = "passages"
 # A form must list the passages, and answer within three seconds.
 _MAX_LENGTH = 60_000
 _MAX_PASSAGES = 200
+_RAISED = "[⁰¹²³⁴⁵⁶⁷⁸⁹]+"
+_FOOTNOTE = re.compile(rf"(?m)^{_RAISED}")
+# After a digit or a short word, it may be a power, as in 10³ and km².
+_FOOTNOTE_MARK = re.compile(rf"(?:(?<=[.,;:!?”])|(?<=[a-z]{{4}})){_RAISED}")
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,13 +69,24 @@ def extract_chosen(document: Document, indexes: Collection[int]) -> Extraction:
     """
     parts = document_parts(document)
     passages = dict(enumerate(_passages(document, parts)))
-    sections = as_sections(passages[at] for at in passages if at in indexes)
+    chosen = [passages[at] for at in passages if at in indexes]
+    omitted = [passages[at] for at in passages if at not in indexes]
+    lost = _footnotes(omitted) - _footnotes(chosen)
+    sections = as_sections(_without_marks(passage, lost) for passage in chosen)
     if not sections:
         raise InvalidInputError({CHECKLIST: "Please tick at least one passage."})
     labelled = [section for section in parts.sections if section.topic == "link"]
     parts = replace(parts, links=facts.links(labelled + sections))
-    omitted = [passages[at] for at in passages if at not in indexes]
     return Extraction(practice_of(parts, sections), parts.credit_lines, omitted=omitted)
+
+
+def _footnotes(passages: Sequence[Passage]) -> set[str]:
+    return {mark for passage in passages for mark in _FOOTNOTE.findall(passage.text)}
+
+
+def _without_marks(passage: Passage, marks: Collection[str]) -> Passage:
+    text = _FOOTNOTE_MARK.sub(lambda m: "" if m[0] in marks else m[0], passage.text)
+    return replace(passage, text=text)
 
 
 def _passages(document: Document, whole: TextParts) -> list[Passage]:

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from itertools import groupby, pairwise
 
 from bot.domain.common.files.documents import cells_of
@@ -52,6 +52,10 @@ class TextSection:
     def without_heading(self) -> "TextSection":
         """Return only the text under the heading."""
         return TextSection(lines=self.lines, subheadings=self.subheadings)
+
+    def with_label_above(self) -> "TextSection":
+        """Return the section with its label on a line of its own."""
+        return self if self.level else replace(self, level=_UNMARKED, gap="\n\n")
 
     @property
     def body(self) -> str:

@@ -61,6 +61,8 @@ def practice_of(
     content, rest = _move_parts(content, rest)
     if not content.evidence:
         content = replace(content, evidence=_result(sections))
+        # Under a heading, the paper recognises the copy and prints it only once.
+        rest = [s.with_label_above() if _is_long_result(s) else s for s in rest]
     if not as_text(rest):
         rest = [section for section in sections if section.body not in content.links]
     return _with_text(content, "description", _without_announcements(rest))
@@ -190,6 +192,10 @@ def _has_statement(section: TextSection) -> bool:
     """Whether a section has more than subheadings, marked or in capitals."""
     lines = (line for line in section.lines if line and line not in section.subheadings)
     return any(not line.isupper() or sentences.has_figure(line) for line in lines)
+
+
+def _is_long_result(section: TextSection) -> bool:
+    return section.topic == "evidence" and len(section.body) > LIMITS["evidence"]
 
 
 def _is_outlook(section: TextSection) -> bool:

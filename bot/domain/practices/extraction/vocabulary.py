@@ -236,6 +236,11 @@ def has_extra_words(heading: str) -> bool:
     return bool(heading) and not is_known
 
 
+def is_results_heading(heading: str) -> bool:
+    """Return whether a heading announces results, without qualifying them."""
+    return topic_of(heading) == "evidence" and not has_extra_words(heading)
+
+
 def topic_of_subheading(heading: str) -> str:
     """Return the topic of a heading that cannot be the title, allowing extra words."""
     words = (

@@ -1,7 +1,7 @@
 """Extracts quotable results for all publications.
 
 A result is quoted whole or not at all, because any sentence may qualify the others.
-Only a list is quoted by its first item.
+Only a list is quoted by its first item, and the overview may mark an excerpt.
 Other texts may be shortened, with a mark, but never in the middle of a result.
 """
 
@@ -14,6 +14,8 @@ from bot.domain.common.files.documents import table_of
 from bot.domain.common.sentences import split
 from bot.domain.practices import EvidenceLevel
 from bot.domain.practices.excerpts import overflow
+from bot.domain.practices.extraction.outline import sections_of
+from bot.domain.practices.extraction.vocabulary import is_results_heading
 from bot.domain.practices.lists import bold_subheadings, on_one_line
 from bot.domain.practices.texts import readable_text
 from bot.domain.practices.validation import LIMITS
@@ -22,6 +24,8 @@ from bot.domain.whitepaper.document import CaseBox
 
 MAX_QUOTE_LENGTH = 260
 OMISSION = "(…)"
+# Room for one more sentence than the field has, so that it isn't all that is cut.
+_MAX_OVERVIEW_LENGTH = LIMITS["evidence"] + 100
 # A fragment such as "About 40%." means nothing when it is quoted on its own.
 _MIN_WORDS = 4
 # The first sentence or two often state only the problem.
@@ -112,7 +116,26 @@ def _result_passages(box: CaseBox) -> list[str]:
 
 def short_result(box: CaseBox) -> str:
     """Return a practice's result on one line, or nothing if that cannot be."""
-    text = whole_result(box)
+    line = _as_line(box, whole_result(box))
+    return line if len(line) <= LIMITS["evidence"] else ""
+
+
+def overview_result(box: CaseBox) -> str:
+    """Like ``short_result``, but quote the field for a long section on results.
+
+    Its author saw that excerpt in the form, unlike the cut in a long typed result.
+    """
+    line = _as_line(box, whole_result(box))
+    if line and len(line) <= _MAX_OVERVIEW_LENGTH:
+        return line
+    sections = sections_of(readable_text(box.content, "description"))
+    excerpt = _as_line(box, readable_text(box.content, "evidence"))
+    has_section = any(is_results_heading(section.heading) for section in sections)
+    return f"{excerpt} {OMISSION}" if excerpt and has_section else ""
+
+
+def _as_line(box: CaseBox, text: str) -> str:
+    """Return a result on one line, or nothing if it would lose its meaning."""
     has_table = any(map(table_of, text.splitlines()))
     headings = bold_subheadings(box.content).intersection(text.splitlines())
     line = on_one_line(text, headings)
@@ -120,9 +143,7 @@ def short_result(box: CaseBox) -> str:
     is_qualified = _FOOTNOTE_MARK.search(line) or any(
         map(_NOT_A_RESULT.search, headings)
     )
-    if has_table or is_qualified or len(line) > LIMITS["evidence"]:
-        return ""
-    return line
+    return "" if has_table or is_qualified else line
 
 
 def _quote(box: CaseBox) -> str:
