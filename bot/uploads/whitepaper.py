@@ -286,9 +286,11 @@ def rebuild_base(
     """
     incoming = sandbox.run(parse_draft, data)
     rebuild_data = import_bases.rebuild_data(db, sig_id, incoming)
+    if rebuild_data is None:
+        return
     text = decode_draft(data)
     facts, _ = read_front_matter(text)
-    if rebuild_data is None or facts.as_of is None:
+    if facts.as_of is None:
         return
     snapshot, bodies = rebuild_data
     edition = paper_drafts.build_draft(

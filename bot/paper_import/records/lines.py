@@ -3,6 +3,7 @@
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
+from functools import cache
 from typing import Self
 
 from bot.domain.common.rich_text import (
@@ -20,6 +21,9 @@ _INTERNAL_LINK = re.compile(r"\[([^\[\]\n]*)\]\(#[\w-]*\)")
 # The line under a table's header, or an empty header.
 _TABLE_RULE = re.compile(r"^\|[ :|-]+\|\n", re.MULTILINE)
 _BETWEEN_ROWS = re.compile(r"(?<=\|)\n(?=\|)")
+_FIELD_START = re.compile(r"\n(?<=\n\n)(?=\*\*\w)")
+# Fenced code and a link's definition can reach from one field into another.
+_ACROSS_FIELDS = re.compile(r"```|~~~|\]:")
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,7 +59,8 @@ class Line:
         text = self.text[start:end]
         start += len(text) - len(text.lstrip())
         end = start + len(text.strip())
-        return self._with_spans(self.block.spans_between(start, end))
+        spans = self.block.spans_between(start, end)
+        return self if spans == self.block.spans else self._with_spans(spans)
 
     def without_bold(self) -> Self:
         """Return the line with nothing in bold."""
@@ -70,6 +75,16 @@ def printed_lines(markdown: str) -> list[Line]:
     text = _INTERNAL_LINK.sub(r"\1", _HEADING_ID.sub("", markdown))
     text = _BETWEEN_ROWS.sub("  \n", _TABLE_RULE.sub("", text))
     return lines_of(from_markdown(text))
+
+
+def printed_versions(*versions: str) -> list[list[Line]]:
+    """Parse versions of a passage, and the fields that they share only once."""
+    parse = cache(printed_lines)
+    return [[line for part in _fields(v) for line in parse(part)] for v in versions]
+
+
+def _fields(passage: str) -> list[str]:
+    return [passage] if _ACROSS_FIELDS.search(passage) else _FIELD_START.split(passage)
 
 
 def lines_of(document: RichDocument) -> list[Line]:

@@ -55,6 +55,7 @@ from bot.paper_import.records.lines import (
     document_from,
     lines_of,
     printed_lines,
+    printed_versions,
 )
 from bot.paper_import.records.placement import Slot
 from bot.paper_import.records.substance import suggested_kind
@@ -100,10 +101,9 @@ def with_record_edits(
         key = RecordKey.parse(note.anchor)
         if key is None or key not in records:
             continue
-        passage = Passage(
-            printed_lines(_NOT_TEXT.sub("", note.before)),
-            printed_lines(_NOT_TEXT.sub("", _without_new_caption(note))),
-        )
+        original = _NOT_TEXT.sub("", note.before)
+        edited = _NOT_TEXT.sub("", _without_new_caption(note))
+        passage = Passage(*printed_versions(original, edited))
         if passage.after:
             (before, after), facts = split_off_facts(records[key], passage)
             layout = _layout(records[key], before, after, labels[key.kind])

@@ -107,9 +107,9 @@ def unwrap_links(text: str) -> str:
             text, count = _WRAPPER.subn(_unwrapped, text)
             if not count:
                 break
-    if _NAME.search(text):
+    if "data=0" in text and _NAME.search(text):
         text = _CUT_ADDRESS.sub("", text)
-    return _URL_PIECE.sub(_without_reader, text) if "%" in text else text
+    return _URL_PIECE.sub(_without_reader, text) if "%40" in text else text
 
 
 def _without_reader(piece: re.Match[str]) -> str:

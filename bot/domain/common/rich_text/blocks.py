@@ -5,8 +5,9 @@ https://docs.slack.dev/reference/block-kit/blocks/rich-text-block
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, fields, replace
 from enum import StrEnum
+from operator import attrgetter
 from typing import Any
 
 from bot.domain.common.pasting import emoji
@@ -51,11 +52,14 @@ class TextSpan:
 
     def with_text(self, text: str) -> "TextSpan":
         """Return a span of the same style with this text."""
-        return self if text == self.text else replace(self, text=text)
+        return self if text == self.text else TextSpan(text, *_style_of(self))
 
     def has_same_style(self, other: "TextSpan") -> bool:
         """Return whether two spans have the same formatting."""
-        return replace(self, text=other.text) == other
+        return _style_of(self) == _style_of(other)
+
+
+_style_of = attrgetter(*(each.name for each in fields(TextSpan) if each.name != "text"))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -166,7 +170,7 @@ def _merge_spans(spans: Iterable[TextSpan]) -> list[TextSpan]:
         if not span.text:
             continue
         if joined and joined[-1].has_same_style(span):
-            joined[-1] = replace(span, text=joined[-1].text + span.text)
+            joined[-1] = span.with_text(joined[-1].text + span.text)
         else:
             joined.append(span)
     return joined
