@@ -11,7 +11,6 @@ from urllib.parse import unquote
 
 from bot.domain.common.comparing.diff import equal_ranges, pair_paragraphs
 from bot.domain.whitepaper.markup import syntax
-from bot.domain.whitepaper.markup.markers import FRONT_MATTER
 from bot.domain.whitepaper.markup.repairs import repair_tables
 from bot.paper_import.meaning import LIST_MARK, Meaning, Source, sources
 
@@ -37,8 +36,8 @@ _TOKEN = re.compile(
 
 def without_reformatting(text: str, draft: str) -> str:
     """Return a file with the draft's own source for all that renders the same."""
-    body = FRONT_MATTER.sub("", text)
-    old = sources(FRONT_MATTER.sub("", draft))
+    body = syntax.FRONT_MATTER.sub("", text)
+    old = sources(syntax.FRONT_MATTER.sub("", draft))
     meaning = Meaning.between(body, draft)
     new = sources(_with_draft_labels(repair_tables(body, draft), draft, meaning))
     same, edited = _match(old, new, meaning)

@@ -14,7 +14,7 @@ from bot.domain.common import names
 from bot.domain.common.text import normalise_line, shorten
 from bot.domain.practices.images import PASTED, Picture
 from bot.domain.whitepaper.markup import syntax
-from bot.domain.whitepaper.markup.markers import FRONT_MATTER, import_error
+from bot.domain.whitepaper.markup.markers import import_error
 from bot.domain.whitepaper.paper_import.manuscripts import Chapter, Manuscript
 from bot.domain.whitepaper.paper_import.reimport import GeneratedEdit, Loss, LossKind
 from bot.domain.whitepaper.sections import TITLE_LIMIT
@@ -137,7 +137,7 @@ def image_paths(markdown: str) -> list[str]:
 
 def from_markdown(text: str, files: Mapping[str, bytes]) -> ManuscriptSource:
     """Parse a Markdown file; ``files`` holds the images that came with it."""
-    front = FRONT_MATTER.match(text)
+    front = syntax.FRONT_MATTER.match(text)
     images = ImageCollector()
     losses = list[Loss]()
     metadata, text = read_front_matter(text)

@@ -11,7 +11,6 @@ from itertools import pairwise
 from bot.domain.common.folding import letters_only
 from bot.domain.whitepaper.markup import syntax
 from bot.domain.whitepaper.markup.markers import (
-    FRONT_MATTER,
     EditedDraft,
     Region,
     split_regions,
@@ -252,7 +251,7 @@ def joined(blocks: Sequence[Block]) -> str:
 def _without_front_matter(text: str) -> str:
     """Blank the front matter, keeping the numbers of the lines."""
     start = len(text) - len(text.lstrip("\n"))
-    front = FRONT_MATTER.match(text[start:])
+    front = syntax.FRONT_MATTER.match(text[start:])
     if front is None:
         return text
     return "\n" * (start + front[0].count("\n")) + text[start + front.end() :]

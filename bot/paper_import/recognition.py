@@ -12,7 +12,6 @@ from bot.domain.whitepaper.editions import SNAPSHOT_DIGITS
 from bot.domain.whitepaper.markup import bookkeeping, syntax
 from bot.domain.whitepaper.markup.gfm import to_gfm, without_contents
 from bot.domain.whitepaper.markup.markers import (
-    FRONT_MATTER,
     Region,
     decode_draft,
     decode_text,
@@ -86,8 +85,8 @@ def as_exported(data: bytes, draft: str) -> str:
     if comment:  # it finds blocks by their checksums, so they are restored first
         return decode_draft(without_reformatting(text, to_gfm(draft)).encode())
     text = decode_draft(data)
-    front = FRONT_MATTER.match(draft)
-    if front and not FRONT_MATTER.match(text.lstrip("\n")):
+    front = syntax.FRONT_MATTER.match(draft)
+    if front and not syntax.FRONT_MATTER.match(text.lstrip("\n")):
         text = f"{front[0]}\n{text}"
     return without_reformatting(text, draft)
 
@@ -107,7 +106,7 @@ def with_front_matter(text: str, draft: str) -> str:
         block.text if block.text in written else fixed.get(_key(block), block.text)
         for block in markdown_blocks(text)
     ]
-    front = FRONT_MATTER.match(draft)
+    front = syntax.FRONT_MATTER.match(draft)
     return "\n\n".join([front[0].rstrip() if front else "", *texts]) + "\n"
 
 
@@ -180,7 +179,7 @@ def _all_blocks(draft: str) -> Iterator[str]:
 
 
 def _blocks(text: str) -> list[str]:
-    blocks = _BLANK.split(FRONT_MATTER.sub("", text, count=1))
+    blocks = _BLANK.split(syntax.FRONT_MATTER.sub("", text, count=1))
     return [block.strip("\n") for block in blocks if block.strip()]
 
 

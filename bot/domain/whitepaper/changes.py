@@ -18,7 +18,6 @@ from bot.domain.whitepaper.former_layout import (
 )
 from bot.domain.whitepaper.markup import syntax
 from bot.domain.whitepaper.markup.markers import (
-    FRONT_MATTER,
     Region,
     short_sha,
     split_regions,
@@ -231,7 +230,7 @@ def parts(markdown: str) -> dict[str, EditionPart]:
     """Return an edition's parts by id, in document order."""
     by_id: dict[str, EditionPart] = {}
     section = above = EditionPart(id="top", title="", text="")
-    for piece in split_regions(FRONT_MATTER.sub("", markdown, count=1)):
+    for piece in split_regions(syntax.FRONT_MATTER.sub("", markdown, count=1)):
         if isinstance(piece, Region):
             key = f"body-{piece.key}"
             # Default text derives from the records, whose changes are listed anyway.

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator, Sequence
 
 from bot.domain.practices.content import LABELS
-from bot.domain.whitepaper.markup.markers import FRONT_MATTER
+from bot.domain.whitepaper.markup.syntax import FRONT_MATTER
 from bot.domain.whitepaper.recurring_amounts import recurring_amounts
 
 _QUALIFIERS = {

@@ -11,7 +11,6 @@ from functools import cached_property
 from typing import Self
 
 from bot.domain.whitepaper.markup import syntax
-from bot.domain.whitepaper.markup.markers import FRONT_MATTER
 
 _NOUNS = {"P": "Practice", "R": "Recommendation"}
 # Word may replace the hyphen. A further digit would make it a code, as in P-1.2.
@@ -45,7 +44,7 @@ class Numbering:
     @classmethod
     def of_edition(cls, markdown: str) -> Self:
         """Return the numbering that an edition was printed with."""
-        front_matter = FRONT_MATTER.match(markdown)
+        front_matter = syntax.FRONT_MATTER.match(markdown)
         line = _ORDER_LINE.search(front_matter["yaml"]) if front_matter else None
         if line is None:
             return cls()

@@ -21,7 +21,7 @@ from bot.domain.common.text import normalise_line
 from bot.domain.practices.images import Picture
 from bot.domain.whitepaper import colours
 from bot.domain.whitepaper.editions import PublicationKind
-from bot.domain.whitepaper.markup.markers import FRONT_MATTER
+from bot.domain.whitepaper.markup.syntax import FRONT_MATTER
 from templates.common.typesetter import Replacement
 from templates.common.words import long_date
 from templates.practices.image_files import data_url

@@ -35,7 +35,6 @@ _NOTE = re.compile(rf"{_CODE}|{syntax.NOTE}", re.MULTILINE)
 _DEFINITION = re.compile(rf"^ {{0,3}}{syntax.NOTE}:", re.MULTILINE)
 _REGION = re.compile(r"(?ms)(^<!-- sig:begin .*?^<!-- sig:end \S+ -->)")
 _MARKED = re.compile(r"(?s)<!-- sig:begin (?P<begin>.*?) -->\n(?P<body>.*)\n<!--.*")
-_FRONT_MATTER = re.compile(r"(?s)\A---\n(.*?)\n---\n")
 _RENAMED_NOTE = re.compile(rf"\[\^{syntax.NOTE_LABEL}-sig\d+\]")
 
 # What earlier releases wrote in place of ids and front matter.
@@ -45,7 +44,7 @@ _METADATA = re.compile(r"(?s)\A(\n*)<!-- sig metadata\n(.*?)\n-->\n")
 
 def to_gfm(markdown: str) -> str:
     """Return a paper with contents, and with no ids, markers or front matter in it."""
-    front = _FRONT_MATTER.match(markdown)
+    front = syntax.FRONT_MATTER.match(markdown)
     parts = _REGION.split(markdown[front.end() :] if front else markdown)
     writer = _Writer()
     used = set[str]()
@@ -67,7 +66,7 @@ def from_gfm(text: str) -> str:
     if front := _METADATA.match(text):
         metadata = front[2].replace(bookkeeping.ESCAPED_ARROW, "-->")
         text = f"{front[1]}---\n{metadata}\n---\n{text[front.end() :]}"
-    front = _FRONT_MATTER.match(text)
+    front = syntax.FRONT_MATTER.match(text)
     is_restored = front and "snapshot:" in front[1]
     rest, notes = bookkeeping.split_comment(text)
     if notes and not is_restored:

@@ -24,11 +24,11 @@ from bot.domain.common.text import digest
 from bot.domain.whitepaper.markup import bookkeeping
 from bot.domain.whitepaper.markup.gfm import from_gfm
 from bot.domain.whitepaper.markup.repairs import repair_markers
+from bot.domain.whitepaper.markup.syntax import FRONT_MATTER
 from bot.domain.whitepaper.models import Section
 
 _SHA_DIGITS = 8
 KEY = r"[A-Za-z0-9][A-Za-z0-9_.-]*"
-FRONT_MATTER = re.compile(r"\A---\n(?P<yaml>.*?)\n---\n", re.DOTALL)
 _REGION = re.compile(
     rf"^<!-- sig:begin (?P<key>{KEY}) "
     r"rev=(?P<revision>\d+) sha=(?P<sha>[0-9a-f]+) -->\n"

@@ -1,9 +1,11 @@
-"""The paper's additions to Markdown: ``{#id}`` after a heading, and ``[^note]``.
+"""The paper's additions to Markdown: front matter, ``{#id}`` and ``[^note]``.
 
 The plain strings are parts for larger patterns.
 """
 
 import re
+
+FRONT_MATTER = re.compile(r"\A---\n(?P<yaml>.*?)\n---\n", re.DOTALL)
 
 ID = r"\{#(?P<id>[\w-]+)\}"
 PRACTICE_ID = r"\{#p-[0-9]+\}"
