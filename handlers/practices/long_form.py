@@ -140,15 +140,16 @@ def base_context(
     """Return the form's context that needs no query; ``practice`` is None if new."""
     consent = practice.consent if practice else None
     author = request.caller.person
+    licence = request.caller.sig.licence
     declared = state.declared or Declaration(
         has_rights=consent is not None,
-        may_publish=consent is not None and consent.publish,
+        may_publish=bool(consent and consent.publish and consent.licence == licence),
         names_no_patient=consent is not None and consent.names_no_patient,
         printed_name=author.display_name,
     )
     is_author = practice is None or practice.author_id == author.id
     return PracticeFormContext(
-        licence=request.caller.sig.licence,
+        licence=licence,
         declared=declared if is_author else None,
         is_saved=practice is not None,
     )
@@ -237,7 +238,7 @@ def _short_form(request: Request, saved: SavedForm) -> View:
         answers = replace(
             answers,
             title=saved.content.title,
-            may_print=saved.practice.may_be_published,
+            may_print=saved.practice.may_be_published_under(saved.context.licence),
             is_group_only=saved.content.visibility is Visibility.SIG_ONLY,
         )
     return short_form.view(
@@ -421,7 +422,10 @@ def _new_consent(
         return None
     practice = request.read(practices.read, practice_id=state.practice_id or 0)
     person = request.caller.person
-    if practice.may_be_published or practice.author_id != person.id:
+    licence = request.caller.sig.licence
+    if practice.may_be_published_under(licence) or practice.author_id != person.id:
+        return None
+    if not short_form.shows_licence(request.view, licence):
         return None
     return answers.idea.declaration(person.display_name)
 

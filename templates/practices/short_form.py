@@ -286,16 +286,24 @@ def _inputs(idea: ShortFormAnswers) -> list[InputBlock]:
     ]
 
 
+def shows_licence(view: Mapping[str, Any], licence: str) -> bool:
+    """Whether an open form names this licence; the group's may have changed since."""
+    return _licence_note(licence) in str(view["blocks"])
+
+
+def _licence_note(licence: str) -> str:
+    return f"It may be published under {group_labels.LICENCES.get(licence, licence)}."
+
+
 def _permission(
     idea: ShortFormAnswers, licence: str, *, is_edit: bool = False
 ) -> InputBlock:
-    name = group_labels.LICENCES.get(licence, licence)
     block = forms.radios(
         MAY_PRINT,
         "Permission to publish",
         _AUDIENCES,
         _AUDIENCE_VALUES[idea.audience] if idea.audience else None,
-        descriptions={MAY_PRINT: f"It may be published under {name}."},
+        descriptions={MAY_PRINT: _licence_note(licence)},
         hint=_DECLARATION,
         required=bool(idea.audience) or not is_edit,
     )

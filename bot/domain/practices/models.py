@@ -372,6 +372,11 @@ class Practice:
             and self.consent.withdrawn_on is None
         )
 
+    def may_be_published_under(self, licence: str) -> bool:
+        """Whether its author allows publication under this licence."""
+        is_agreed = self.consent is not None and self.consent.licence == licence
+        return is_agreed and self.may_be_published
+
     @property
     def has_pending_revision(self) -> bool:
         """Whether a newer revision is pending while an earlier one stays accepted."""

@@ -48,9 +48,7 @@ def printable(
     chosen = (
         practice
         for practice in allowed
-        if practice.consent
-        and practice.consent.licence == licence
-        and practice.ref not in left_out
+        if practice.may_be_published_under(licence) and practice.ref not in left_out
     )
     return tuple(sorted(chosen, key=lambda practice: practice.number or 0))
 

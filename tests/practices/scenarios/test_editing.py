@@ -5,6 +5,10 @@ from functools import partial
 
 import pytest
 
+from storage.common.statements import update_rows
+from storage.tables import SigRow
+from templates.practices.short_form import MAY_PRINT
+
 from support.practices.scenarios_reviews import load_practice
 from support.slack.forms import (
     STEP_1,
@@ -242,3 +246,54 @@ def test_own_list_and_plain_words_lead_to_the_short_form(slack, convenor):
         member.press(message, label)
         assert slack.wait_until(lambda: member.view)["callback_id"] == "practice_idea"
         member.close_view()
+
+
+def change_licence(convenor):
+    with convenor.deps.db.begin() as session:
+        update_rows(session, SigRow, {"licence": "CC0-1.0"}, id=1)
+
+
+def reopen_under_new_licence(slack, convenor):
+    member, _ = open_short_edit(slack, convenor)
+    member.close_view()
+    change_licence(convenor)
+    member.command("/practice", "edit P-1", channel=CHANNEL)
+    slack.wait_until(lambda: member.view)
+    return member
+
+
+@pytest.mark.parametrize(
+    ("answers", "licence"),
+    [({MAY_PRINT: MAY_PRINT}, "CC0-1.0"), ({"title": "Better"}, "CC-BY-4.0")],
+)
+def test_new_licence_applies_only_if_the_author_chooses_it(
+    slack, convenor, answers, licence
+):
+    member = reopen_under_new_licence(slack, convenor)
+
+    member.fill(answers)
+    assert member.submit().errors == {}
+
+    assert load_practice(convenor).consent.licence == licence
+    assert load_practice(convenor).may_be_published
+
+
+def test_long_form_does_not_tick_a_new_licence(slack, convenor):
+    member = reopen_under_new_licence(slack, convenor)
+    member.press(member.view, "More questions")
+    slack.wait_until(lambda: "Step 1" in str(member.view))
+    assert member.submit().errors == {}
+
+    assert "consent" in member.submit().errors
+    member.fill({"consent": ["rights", "publish", "patients"]})
+    assert member.submit().errors == {}
+    assert load_practice(convenor).consent.licence == "CC0-1.0"
+
+
+def test_open_form_gives_no_consent_to_a_later_licence(slack, convenor):
+    member, before = open_short_edit(slack, convenor)
+    change_licence(convenor)
+
+    assert member.submit().errors == {}
+
+    assert load_practice(convenor).consent == before.consent
