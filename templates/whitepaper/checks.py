@@ -138,7 +138,7 @@ _TEXTS: Mapping[PaperProblem, str] = {
         "practices and recommendations. Use it as a starting point and add why "
         "the subject matters now."
     ),
-    PaperProblem.NO_RECOMMENDATION: "The paper has no recommendations yet.",
+    PaperProblem.NO_RECOMMENDATION: "No recommendations are recorded as adopted yet.",
     PaperProblem.NO_CONTACT: "The paper has no contact address.",
     PaperProblem.NO_REASON: "{name} has no rationale.",
     PaperProblem.TOO_LONG: "{name} runs to more than two pages.",

@@ -18,7 +18,7 @@ from templates.common.text import mrkdwn
 from templates.common.typesetter import Replacement
 from templates.common.words import count, long_date
 from templates.whitepaper import checks
-from templates.whitepaper.documents.drafts import PaperDraft
+from templates.whitepaper.documents.drafts import PaperDraft, with_recommendations
 from templates.whitepaper.documents.export import file_name
 from templates.whitepaper.documents.pages import ExportedFile
 
@@ -29,10 +29,12 @@ def draft_started(snapshot: Snapshot) -> Post:
     """Report that work has started."""
     paper = snapshot.paper
     printed = len(printable(snapshot.practices, paper.licence, left_out=paper.left_out))
-    return paragraph(
-        f"Creating a draft of the white paper with {count(printed, 'practice')} and "
-        f"{count(len(snapshot.printed_recommendations), 'recommendation')}…"
+    contents = with_recommendations(
+        count(printed, "practice"),
+        len(snapshot.printed_recommendations),
+        separator=" and ",
     )
+    return paragraph(f"Creating a draft of the white paper with {contents}…")
 
 
 def nothing_to_draft(snapshot: Snapshot, inbox: Inbox) -> Post:
@@ -163,10 +165,10 @@ def published(draft: PaperDraft, outcome: UploadOutcome, error: str = "") -> Pos
 def _contents(draft: PaperDraft) -> str:
     counts = draft.counts
     origin = f" from {count(counts.countries, 'country', 'countries')}"
-    return (
-        f"{count(counts.practices, 'practice')}{origin if counts.countries else ''}, "
-        f"{count(counts.recommendations, 'recommendation')}"
+    practices = count(counts.practices, "practice") + (
+        origin if counts.countries else ""
     )
+    return with_recommendations(practices, counts.recommendations)
 
 
 def draft_failed(sentence: str) -> Post:

@@ -186,8 +186,12 @@ def _summary(snapshot: Snapshot, document: Document, text: str) -> str:
 
 def _contents(document: Document) -> str:
     practices = count(document.counts.practices, "practice")
-    recommendations = count(document.counts.recommendations, "recommendation")
-    return f"{practices}, {recommendations}"
+    return with_recommendations(practices, document.counts.recommendations)
+
+
+def with_recommendations(text: str, number: int, *, separator: str = ", ") -> str:
+    """Append the number of recommendations, unless it is 0: some may be in prose."""
+    return f"{text}{separator}{count(number, 'recommendation')}" if number else text
 
 
 # The maximum number of names listed for one gap.

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 
-from bot.domain.whitepaper.automatic_text.commentary import QUOTATIONS, TABLE
+from bot.domain.whitepaper.automatic_text.commentary import TABLE, written
 from bot.domain.whitepaper.paper_import.conflicts import MAX_IMPORTED_COMMENTS
 from bot.domain.whitepaper.paper_import.outline_changes import Aspect, OutlineChange
 from bot.domain.whitepaper.paper_import.record_fields import PURPOSE, FieldKey
@@ -116,7 +116,7 @@ def _body_remark(body: BodyEdit) -> str:
 
 
 def _plain(markdown: str) -> str:
-    return "\n".join(plain_lines(markdown.replace(QUOTATIONS, "")))
+    return "\n".join(plain_lines(written(markdown)))
 
 
 def _readable(edit: BodyEdit, text: str) -> str:

@@ -443,7 +443,7 @@ def test_consent_for_other_licence_excludes_practice():
     document = assemble_with(practices=practices)
 
     assert printed_practices(document) == [1]
-    assert "1 practice " in draft_started(make_snapshot(practices=practices)).text
+    assert "1 practice…" in draft_started(make_snapshot(practices=practices)).text
     assert document.counts.withheld == ((ExclusionReason.NO_CONSENT, 1),)
 
 

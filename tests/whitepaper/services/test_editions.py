@@ -72,7 +72,7 @@ def test_draft_summarises_changes_since_previous(paper):
 
     newest, second, first = paper.do(whitepaper.list_editions)
 
-    assert first.summary == "First draft: 0 practices, 0 recommendations."
+    assert first.summary == "First draft: 0 practices."
     assert second.summary == "New: P-1."
     assert newest.summary == "Edited: Outlook."
 

@@ -220,14 +220,25 @@ def _check_paper(paper: Document) -> Iterator[EditorFinding]:
     elif not paper.contact and paper.has("about"):
         yield EditorFinding(PaperProblem.NO_CONTACT)
     counts = paper.counts
-    adopted = counts.recommendations + counts.recommendations_left_out
-    if counts.practices and not (adopted or counts.recommendations_open):
+    if counts.practices and not _has_recommendations(paper):
         yield EditorFinding(PaperProblem.NO_RECOMMENDATION)
     if not paper.has("about") and any(map(paper.has, INTERNAL)):
         yield EditorFinding(PaperProblem.INTERNAL_SECTIONS)
     unthemed = tuple(box.ref for box in paper.register if not box.themes)
     if unthemed and counts.themes:
         yield EditorFinding(PaperProblem.NO_THEME, refs=unthemed)
+
+
+def _has_recommendations(paper: Document) -> bool:
+    """Whether any are adopted or proposed, or editors wrote a chapter of them."""
+    counts = paper.counts
+    adopted = counts.recommendations + counts.recommendations_left_out
+    is_written = any(
+        paper.written_text(section).strip()
+        for section in paper.sections
+        if section.is_protected and "recommendation" in section.title.lower()
+    )
+    return bool(adopted or counts.recommendations_open or is_written)
 
 
 def _check_obstacles(
