@@ -103,7 +103,10 @@ def listing(agenda: Agenda, *, offset: int = 0, notice: str = "") -> Post:
             item_id=item.id, version=item.version, offset=page.first
         )
         buttons = _buttons(agenda, item, value)
-        content += menus.menu_row(lines[-1], buttons)
+        if item.state is AgendaState.PROPOSED and agenda.may_order:
+            content += [lines[-1], *menus.controls(buttons)]
+        else:
+            content += menus.menu_row(lines[-1], buttons)
     if not (page.total or agenda.standing):
         invitation = "No agenda items yet. Be the first to propose one."
         content.append(invitation if agenda.is_open else "No agenda items.")

@@ -223,3 +223,9 @@ def test_agenda_with_standing_items_is_not_called_empty():
 
     assert "No agenda items" not in str(standing.content())
     assert "No agenda items" in str(empty.content())
+
+
+def test_proposal_is_accepted_without_opening_a_menu():
+    blocks = agendas.listing(make_agenda(41), offset=40).content()["blocks"]
+
+    assert agendas.ACCEPT in [element["action_id"] for _, element in elements(blocks)]
