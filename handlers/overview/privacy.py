@@ -49,7 +49,10 @@ def bind(on: Router) -> None:
     }.items():
         on.action(action_id, handler=partial(pressed, handler), anybody=True)
     on.action(
-        privacy_review_views.REMOVE, privacy_review_views.KEEP, handler=_settle_places
+        privacy_review_views.REMOVE,
+        privacy_review_views.REMOVE_ALL,
+        privacy_review_views.KEEP,
+        handler=_settle_places,
     )
     on.form(privacy_views.CHOOSE, on_submit=_choose, enrol=_subject)
     on.form(privacy_views.OTHER, on_submit=_submit_other)
@@ -171,7 +174,7 @@ def _member_names(request: Request) -> SlackNames:
 
 def _settle_places(request: Request) -> None:
     request, button = group_button(request, privacy_review_views.PlacesButton)
-    is_removal = request.action_id == privacy_review_views.REMOVE
+    is_removal = request.action_id != privacy_review_views.KEEP
     review = request.save(
         privacy_reviews.settle,
         token=button.token,

@@ -4,6 +4,8 @@ import html
 from collections.abc import Iterator
 from itertools import islice
 
+from slack_sdk.models.blocks import ButtonElement
+
 from bot.domain.common.personal_data.privacy import DoubtfulPlace, ErasureReview
 from templates.common.button_values import ButtonValue
 from templates.common.messages import (
@@ -19,6 +21,7 @@ from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, series
 
 REMOVE = "privacy_remove_name"
+REMOVE_ALL = "privacy_remove_all"
 KEEP = "privacy_keep_name"
 _PAGE_SIZE = 15
 _MAX_LABEL = 80
@@ -31,6 +34,15 @@ _CONFIRM = Confirm(
     "listed separately. Files of the minutes that show them will be replaced or "
     "deleted in a few minutes. This can't be undone.",
     "Remove",
+    "Cancel",
+    is_danger=True,
+)
+_CONFIRM_ALL = Confirm(
+    "Remove the name in all places shown?",
+    "Please check that none of them is about someone else. I'll replace these words in "
+    "every version of these records. Files of the minutes that show them will be "
+    "replaced or deleted in a few minutes. This can't be undone.",
+    "Remove all",
     "Cancel",
     is_danger=True,
 )
@@ -58,7 +70,18 @@ def review(loaded: ErasureReview) -> Post:
     label = "Keep these and show more" if has_more else "Keep the rest"
     value = PlacesButton(sig_id=loaded.sig_id, token=loaded.token, places=tuple(shown))
     keep = button(label, KEEP, value)
-    return Post.of(head, _places(loaded, shown), keep)
+    return Post.of(head, _places(loaded, shown), _remove_all(loaded, shown), keep)
+
+
+def _remove_all(
+    loaded: ErasureReview, shown: dict[int, DoubtfulPlace]
+) -> ButtonElement | None:
+    numbers = tuple(number for number, place in shown.items() if place.rows)
+    if len(numbers) <= 1:
+        return None
+    value = PlacesButton(sig_id=loaded.sig_id, token=loaded.token, places=numbers)
+    label = f"Remove all {len(numbers)} shown"
+    return button(label, REMOVE_ALL, value, confirm=_CONFIRM_ALL)
 
 
 def _places(

@@ -276,3 +276,16 @@ def test_old_download_is_uploaded_as_a_correction(group):
     assert "first name or surname" in text_of(preview)
     assert "slides" in group.minutes()[-1].body
     assert "Tamm" not in stored_text(group)
+
+
+@pytest.mark.extended
+def test_one_press_removes_the_name_from_all_places_shown(group):
+    post_minutes(group, "Anna showed the figures.\n\nDecision: We thank Anna")
+    erase_anna(group)
+
+    review = group.wait_for(group.chair, "Please check 2 places")
+    group.chair.press(review, "Remove all 2 shown")
+    group.wait_for(group.chair, "no more places")
+    let_retries_run(group)
+
+    assert "Anna" not in words_of(posted_pdf(group))

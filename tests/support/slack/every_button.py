@@ -281,6 +281,7 @@ def _unseen_buttons(sig_id):
         "minutes_undo_circulate": f"{sig_id}:1:1",
         "minutes_undo_notes": f"{sig_id}:1:1",
         "privacy_remove_name": f"{sig_id}:token:1",
+        "privacy_remove_all": f"{sig_id}:token:1",
         "practice_undo": f"1:1:{sig_id}",
         "recommendation_editorial": f'{{"r": 1, "g": {sig_id}}}',
         inbox.UNDO_ALL: f"{sig_id}:1:1",
