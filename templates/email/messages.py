@@ -111,7 +111,8 @@ def series_email(
         prefix = "Series ending"
         lines += ["", "The series is ending. These meetings have been cancelled:"]
         lines += map(_date_line, dates.cancelled)
-        lines += ["", normalise(dates.cancelled[0].cancelled_reason)]
+        if reason := dates.cancelled[0].cancelled_reason:
+            lines += ["", normalise(reason)]
     elif first := dates.rescheduled_from:
         prefix = "New dates"
         own = [each for each in dates.meetings if each.series_id == first.series_id]
@@ -284,6 +285,8 @@ def _subject(invitation: Invitation) -> str:
     prefix = "Invitation"
     if invitation.method is CalendarMethod.CANCEL:
         prefix = "Cancelled"
+    elif invitation.is_moved:
+        prefix = "Rescheduled"
     elif meeting.sequence and not invitation.is_first:
         prefix = "Updated"
     return normalise_line(f"{prefix}: {meeting.title}, {_local_time(meeting)}")
@@ -298,6 +301,9 @@ def _invitation_body(invitation: Invitation, links: EmailLinks | None) -> str:
         lines.append(normalise(meeting.cancelled_reason))
     else:
         lines.append(f"When: {_when(meeting)}, {meeting.duration_minutes} minutes")
+        old_day = meeting.moved_from
+        if invitation.is_moved and old_day and old_day != meeting.starts_local.date():
+            lines.append(f"Rescheduled from {long_date(old_day)}.")
         if meeting.place:
             lines.append(f"Where: {normalise_line(meeting.place)}")
         if address := safe_url(meeting.join_url):

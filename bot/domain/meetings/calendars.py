@@ -72,7 +72,8 @@ class Invitation:
     and the last change for a feed. ``changed_at`` is the last change to any of its
     content. ``attendee`` is the recipient of an email invitation; without one, the
     event is published and requests no reply. ``is_first`` means that the attendee has
-    had no invitation to this meeting before.
+    had no invitation to this meeting before, and ``is_moved`` that it has been
+    rescheduled and they only know it from a list of dates.
     """
 
     meeting: Meeting
@@ -82,6 +83,7 @@ class Invitation:
     changed_at: datetime
     attendee: str = ""
     is_first: bool = False
+    is_moved: bool = False
     series: SeriesDates | None = None
 
     @property

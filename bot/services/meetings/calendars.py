@@ -280,6 +280,7 @@ def load_email(
         invitation_of(work, meeting),
         attendee=guest.email,
         is_first=not is_invited,
+        is_moved=is_known and not is_invited and meeting.moved_from is not None,
         series=None if is_invited else _series_dates(work, meeting.series_id, guest),
     )
     return invitation, guest.email

@@ -214,3 +214,20 @@ def test_email_names_the_meetings_if_only_the_first_part_moves(group):
         group.do(series.save, seen=seen, nonce=str(number), **change)
 
     assert "Rescheduled: M-1." in text_of(group.mails()[-1])
+
+
+@pytest.mark.parametrize("had_the_date", [True, False])
+def test_first_invitation_says_that_a_listed_date_has_moved(group, had_the_date):
+    first = schedule(group)[0]
+    if had_the_date:
+        invite(group)
+    group.mails()
+
+    values = form(group, 10)
+    group.do(commands.reschedule, number=1, version=first.version, values=values)
+    invite(group)
+
+    mail = group.mails()[-1]
+    old_date = f"Rescheduled from {first.starts_local:%-d %B %Y}."
+    assert mail["Subject"].startswith("Rescheduled") == had_the_date
+    assert (old_date in text_of(mail)) == had_the_date
