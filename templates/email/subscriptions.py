@@ -26,6 +26,10 @@ CONFIRMATION_SENT = paragraph(
     "I'll send a confirmation email. Nothing else will be sent until the address is "
     "confirmed."
 )
+_CLUSTER_HINT = (
+    "They'll represent this cluster. To invite someone who doesn't belong to one, "
+    "use /meeting guests instead."
+)
 _MAX_ROWS = 40
 _CONFIRM_REMOVE = Confirm(
     "Remove this person?",
@@ -87,7 +91,9 @@ def other_form(
             limit=NAME_LIMIT,
             required=True,
         ),
-        forms.menu("cluster", "Cluster", names, None, required=True),
+        forms.menu(
+            "cluster", "Cluster", names, None, hint=_CLUSTER_HINT, required=True
+        ),
         _address(address[:EMAIL_LIMIT] or None),
     )
     return forms.modal(OTHER, state, blocks, title="Take part by email", submit="Send")

@@ -74,3 +74,10 @@ def test_name_and_address_fill_in_the_invitation(group):
 
     values = read_values(chair.client.view)
     assert (values["name"], values["email"]) == ("Ada Example", "ada@example.org")
+
+
+def test_invitation_says_how_to_add_someone_without_a_cluster(group):
+    chair = group.chair.type("/sig add Ingrid Solberg ingrid@fjordhavn.example")
+
+    assert read_values(chair.client.view)["name"] == "Ingrid Solberg"
+    assert "/meeting guests" in str(chair.client.view)
