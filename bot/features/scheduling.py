@@ -247,7 +247,7 @@ _COMMANDS = (
         takes=Takes.NUMBER_AND_TEXT,
         wordings=[Wording(f"{say.REMOVE}, call off")],
         use_case=scheduling_commands.cancel,
-        help="cancel a meeting and give a reason",
+        help="cancel a meeting",
         intents=(
             IntentSpec(
                 Effect.DESTROYS, "Cancel {meeting}", arguments="[{M}][ because {text}]"

@@ -131,7 +131,7 @@ def edit_modal(
         _conflict_warning(change, reader),
         _scope(state, change, [*SeriesScope]),
         _details(state.typed),
-        _reason(state.typed, required=False),
+        _reason(state.typed),
     )
     title = f"Edit {change.meeting.ref}"
     return ExpandableModal(
@@ -150,7 +150,7 @@ def cancel_modal(
         meeting_cards.summary(change.meeting, reader=reader),
         _scope(state, change, [SeriesScope.THIS, SeriesScope.FOLLOWING]),
         forms.note(_ENDS_SERIES) if change.meeting.series_id else None,
-        _reason(state.typed, required=True),
+        _reason(state.typed),
         title=f"Cancel {change.meeting.ref}",
         submit="Cancel meeting",
         close="Keep meeting",
@@ -237,17 +237,10 @@ def _scope(
     return [forms.radios("scope", label, _labels(scopes), selected, required=True)]
 
 
-def _reason(values: FormValues, *, required: bool) -> Block:
+def _reason(values: FormValues) -> Block:
     value = FormReader(values).raw("reason")
     hint = "This will be posted in the channel."
-    return forms.text(
-        "reason",
-        "Reason",
-        value,
-        limit=planning.REASON_LIMIT,
-        hint=hint,
-        required=required,
-    )
+    return forms.text("reason", "Reason", value, limit=planning.REASON_LIMIT, hint=hint)
 
 
 def _details(values: FormValues) -> list[Block]:

@@ -218,9 +218,18 @@ def notices(db):
         yield "refresh", session.connection().exec_driver_sql(queued).all()
 
 
+def reasons(_db):
+    read = old("bot.services.scheduling.commands:read_required_reason")
+    for reason in ("Strike", "It did not take place.", " "):
+        try:
+            yield "read_required_reason", read({"reason": reason})
+        except old("bot.domain.common.errors:InvalidInputError") as error:
+            yield "read_required_reason", error.fields
+
+
 PARTS = {
     "0.3": [diffs],
     "0.4": [records],
     "0.5": [resent_notes, analysis, schedules],
-    "0.6": [origins, notices],
+    "0.6": [origins, notices, reasons],
 }

@@ -113,8 +113,8 @@ def validate_reschedule(
 def cancel(
     work: UserUnitOfWork, *, number: int, version: int, values: FormValues
 ) -> MeetingChange:
-    """Cancel a meeting, giving a reason. Idempotent."""
-    reason = read_required_reason(values)
+    """Cancel a meeting. Idempotent."""
+    reason = read_cancellation_reason(values)
     stored = get_by_number(work, number)
     if stored.is_cancelled:
         return MeetingChange(meeting=stored)
@@ -270,12 +270,10 @@ def save_change(
     return saved
 
 
-def read_required_reason(values: FormValues) -> str:
-    """Parse the required reason for a cancellation."""
+def read_cancellation_reason(values: FormValues) -> str:
+    """Parse the optional reason for a cancellation."""
     form = FormReader(values)
-    reason = read_reason(
-        form, missing="Please give a short reason. It will be posted in the channel."
-    )
+    reason = read_reason(form)
     form.raise_errors()
     # Both share a column, and typed words must not act as one of the bot's own reasons.
     return reason.rstrip(".") if reason in set(CancellationReason) else reason

@@ -83,7 +83,7 @@ def end(
     work: UserUnitOfWork, *, number: int, version: int, values: FormValues
 ) -> MeetingChange:
     """Cancel a meeting and all that follow it in its series. Idempotent."""
-    reason = scheduling_commands.read_required_reason(values)
+    reason = scheduling_commands.read_cancellation_reason(values)
     meeting = get_by_number(work, number)
     first = _occurrence_date(meeting)
     old = series_rows.lock(work.session, work.sig.id, meeting.series_id or 0)

@@ -264,7 +264,7 @@ def test_series_change_keeps_ahead_count(slack, convenor, chair):
 def test_cancelling_following_meetings_ends_series(slack, convenor, chair):
     schedule_series(slack, chair)
     open_form(slack, chair, "cancel M-2")
-    chair.fill({"scope": "following", "reason": "The project is over."})
+    chair.fill({"scope": "following"})
     assert chair.submit().errors == {}
     slack.wait_until(lambda: messages_with(chair, CHANNEL, ") is ending."))
 

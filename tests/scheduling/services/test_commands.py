@@ -236,11 +236,10 @@ def test_meeting_marked_as_not_held_is_reopened_quietly(database, chair, planned
     assert MessageKind.MEETING_REOPENED not in pending_notices(database)
 
 
-def test_cancel_requires_reason(database, chair, planned):
-    with pytest.raises(InvalidInputError, match="Please give a short reason"):
-        cancel(database, chair, planned, reason=" ")
+def test_cancel_needs_no_reason(database, chair, planned):
+    cancel(database, chair, planned, reason=" ")
 
-    assert reload(database, planned) == planned
+    assert reload(database, planned).is_cancelled
 
 
 def test_cancelled_meeting_cannot_be_moved(database, chair, planned):
