@@ -71,8 +71,8 @@ def test_approvals_move_with_the_minutes(group):
     assert states(group) == ("circulated", "proposed")
 
 
-def test_free_notes_only_get_the_offer(group):
-    view = group.preview(2, "The last minutes were approved.\n\nR-1 was adopted.")
+def test_mere_mentions_only_get_the_offer(group):
+    view = group.preview(2, "Anna approves of the last minutes.\n\nR-1 was adopted.")
 
     group.confirm(view)
 
