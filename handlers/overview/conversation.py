@@ -187,6 +187,9 @@ def _on_group_selected(request: Request) -> None:
 
 
 def _answer_in(request: Request, sig_id: int, text: str) -> None:
+    if _is_outsiders_privacy_request(request, sig_id, text):
+        request.redispatch({"command": "/sig", "text": "privacy"}, sig_id=sig_id)
+        return
     asked = button_request(f"{conversation.IN_GROUP}_0", buttons.value_of(sig_id, text))
     asked = _accompanied_upload(request, sig_id, text) or asked
     caller = member_or_welcome(request, sig_id, asked)
@@ -215,6 +218,14 @@ def _answer_in(request: Request, sig_id: int, text: str) -> None:
         request.reply(summary.screen(request.read(home.read, offsets={})))
     else:
         request.reply(conversation.small_talk(sig, recognition.intent))
+
+
+def _is_outsiders_privacy_request(request: Request, sig_id: int, text: str) -> bool:
+    """Whether someone who isn't a member, perhaps no longer, asks about their data."""
+    if members.find(request.deps.db, replace(request.origin, sig_id=sig_id)):
+        return False
+    found = recognise(text, _catalogue(request))
+    return found.is_sure and found.intent == "/sig privacy"
 
 
 def _recognise(request: Request, text: str) -> tuple[str, Recognition]:

@@ -9,9 +9,10 @@ from bot.domain.common.permissions import Permission
 from bot.domain.common.personal_data.privacy import PersonalData
 from bot.domain.group.models import Person
 from bot.services.group import members
-from bot.services.group.callers import Caller
+from bot.services.group.callers import Caller, NoGroupError
 from bot.services.group.owners import SlackNames
 from bot.services.overview import privacy, privacy_reviews
+from bot.slack.callers import possible_groups
 from bot.slack.durable_jobs.job import Job
 from bot.slack.lookups import profile_names
 from bot.slack.router import Request, Router
@@ -59,8 +60,15 @@ def bind(on: Router) -> None:
 
 
 def privacy_command(request: Request, _: str = "") -> None:
-    origin = replace(request.origin, sig_id=request.sig_id)
-    sig, chairs = privacy.controller(request.deps.db, origin)
+    origin = replace(request.origin, sig_id=request.sig_id or request.origin.sig_id)
+    try:
+        sig, chairs = privacy.controller(request.deps.db, origin)
+    except NoGroupError:  # a former member's direct message names no group
+        groups = possible_groups(request.args, request.deps)
+        if len(groups) != 1:
+            raise
+        origin = replace(origin, sig_id=groups[0].id)
+        sig, chairs = privacy.controller(request.deps.db, origin)
     caller = members.find(request.deps.db, origin)
     parts = privacy_texts.notice(sig.name, privacy.uses(), request.deps.retention)
     if request.sig_id and request.action_id == privacy_notice.READ:

@@ -473,6 +473,7 @@ def confirm_leaving(sig: Sig, *, has_cluster: bool = False) -> Post:
             f"\n*Do you have a successor?* Add them to <#{sig.channel_id}> before you "
             "leave. They can then join the group and select your cluster."
         )
+    text += "\nTo have your data deleted as well, use `/sig privacy`, now or later."
     return paragraph(text, button("Leave group", LEAVE, sig.id, style="danger"))
 
 
