@@ -212,6 +212,8 @@ def meeting_form(state: NotesState, preview: NotesPreview) -> View:
     attendance = draft.expected if is_asked else draft.attendance
     keys = (*preview.clusters, *attendance.present, *attendance.apologies)
     clusters = {key: preview.names.get(key, key) for key in keys}
+    came = attendance.external_present
+    guests = {**{key: preview.names.get(key, key) for key in came}, **preview.guests}
     view = forms.modal(
         MEETING_FORM,
         state,
@@ -223,6 +225,9 @@ def meeting_form(state: NotesState, preview: NotesPreview) -> View:
         ),
         forms.multi_select("present", "Present", clusters, attendance.present),
         forms.multi_select("apologies", "Apologies", clusters, attendance.apologies),
+        forms.multi_select("guests", "Guests present", guests, came)
+        if guests
+        else None,
         title="Meeting and attendance",
         submit="Done",
     )

@@ -40,6 +40,8 @@ def minutes_request(missing: MissingMinutes) -> Post:
         "or send me the Word file, the PDF or the recap from Teams or Zoom. I'll turn "
         "them into minutes and actions for you to check."
     )
+    if missing.step:
+        text += " If you've already sent them, please save my preview."
     if missing.is_last:
         text += " This is my last reminder."
     buttons = [add_button(sig.id, meeting), template_button(sig.id, meeting)]

@@ -54,7 +54,8 @@ def next_meeting(view: NotesPreview) -> Iterator[Content]:
         return
     day = long_date(meeting.starts_local.date())
     lead = f"*Next meeting:* {meeting.ref} on {day}."
-    if change := find_meeting_change(view.draft.text):
+    change = find_meeting_change(view.draft.text)
+    if change and not view.skips_meeting:
         lead = (
             f":grey_question: *Is {meeting.ref} on {day} the next meeting?*\n"
             f"You wrote “{truncate(mrkdwn(strip_markup(change)), _MAX_QUOTE)}”"

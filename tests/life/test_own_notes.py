@@ -141,3 +141,32 @@ def test_saved_preview_loses_its_buttons(chair, days):
     assert not [
         each for each in chair.messages() if "Save and post" in str(each.blocks)
     ]
+
+
+def test_next_meeting_is_not_questioned_again_once_one_is_cancelled(chair):
+    chair.type(f"/meeting minutes {NOTES}No meeting next week.")
+    assert "the next meeting?" in str(preview(chair).blocks)
+
+    press(chair, "Cancel M-2").submit(scope="This meeting only")
+
+    assert "the next meeting?" not in str(preview(chair).blocks)
+
+
+def test_guest_can_be_chosen_as_present(chair):
+    chair.type(f"/meeting minutes {NOTES}")
+    blocks = press(chair, "Choose who came").client.view["blocks"]
+    (menu,) = (each["element"] for each in blocks if each["block_id"] == "guests")
+
+    chair.submit(guests=[menu["options"][0]["value"]])
+    press(chair, "Save and post minutes")
+
+    assert "Invited guests: 1" in printed(chair)
+
+
+def test_reminder_points_to_an_unsaved_preview(chair):
+    chair.type(f"/meeting minutes {NOTES}")
+
+    for _ in range(5):
+        everyday.pass_days(chair.group, 1)
+
+    assert any("already sent them" in str(each.blocks) for each in chair.messages())

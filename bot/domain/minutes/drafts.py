@@ -550,6 +550,8 @@ class NotesPreview:
     email_members: tuple[Person, ...] = ()
     email_guests: Mapping[str, Person] = field(default_factory=dict)
     following: Meeting | None = None
+    guests: Mapping[str, str] = field(default_factory=dict)
+    skips_meeting: bool = False
     may_schedule: bool = False
 
     @property

@@ -18,12 +18,20 @@ _MAX_LINES = 50
 _APPROVED = "approved|adopted|accepted|confirmed|agreed|ok"
 _WHICH_MINUTES = re.compile(rf"(?i)\b(?:M-\d+|{'|'.join(calendar.month_name[1:])})\b")
 _IN_DOUBT = (
-    rf"{vocabulary.RESERVATION}|not|\w+n['\u2019]t|no(?! (?:comment|change|amend))"
+    rf"{vocabulary.RESERVATION}|not|\w+n['\u2019]t"
+    "|no(?! (?:comment|change|amend|longer))"
     "|nobody|none|never|nothing|be|when|once|until|whether|should|would|could|might"
     "|will|must|half|some|first|almost|nearly|asked|hopes?|thinks?"
 )
 _FINISHED = "(?:done|completed?|finished)"
-_IS_FINISHED = rf"(?i)(?:\b(?:is|are|was|were|been|now)|[,:\u2013-]) {_FINISHED}\W*$"
+_IS = r"(?: (?:is|are|was|were|has|have|been|now))*"
+# Each captures the words that say what has been finished or dropped.
+_IS_FINISHED = re.compile(
+    rf"(?i)(.+?){_IS} {_FINISHED}\W*$|.*\b(?:has|have) (?:finished|completed) (.+)"
+)
+_NOT_NEEDED = "no longer (?:needed|required|relevant)|(?:is|are|was|were) dropped"
+_IS_DROPPED = re.compile(rf"(?i)(.+?){_IS} (?:{_NOT_NEEDED})")
+_PREPOSITION = re.compile(" (?:of|for|from|to|into|in|on|at|with|about) ")
 _PARTICIPLE = re.compile(r"\b(?:has|have|been|is|are|was|were) (\w+ed)\b")
 
 
@@ -40,21 +48,44 @@ def approves(text: str, minutes: Approval) -> bool:
 def finished_actions(text: str, actions: Sequence[NotesItem]) -> Iterator[NotesItem]:
     """Yield the actions that notes plainly report as done."""
     for sentence in _firm_sentences(text, f"{_FINISHED}|{_PARTICIPLE.pattern}"):
-        found = [each for each in actions if _finishes(sentence, each.outcome.text)]
-        # A task for all clusters may have been done by only one.
-        if len(found) == 1 and not found[0].is_copy:
-            yield found[0]
+        yield from _only([a for a in actions if _finishes(sentence, a.outcome.text)])
+
+
+def dropped_actions(text: str, actions: Sequence[NotesItem]) -> Iterator[NotesItem]:
+    """Yield the actions that notes plainly report as no longer needed."""
+    for report in filter(
+        None, map(_IS_DROPPED.match, _firm_sentences(text, _NOT_NEEDED))
+    ):
+        yield from _only([a for a in actions if _names(report[1], a.outcome.text)])
+
+
+def _only(found: list[NotesItem]) -> list[NotesItem]:
+    # A report on a task for all clusters may be about only one of them.
+    return found if len(found) == 1 and not found[0].is_copy else []
 
 
 def _finishes(sentence: str, task: str) -> bool:
     """Whether a sentence is like "The list is done" or "It has been drafted"."""
+    report = _IS_FINISHED.match(sentence)
+    if report and _names(report[1] or report[2], task):
+        return True
     verb, _, rest = task.partition(" ") if starts_with_verb(task) else ("", "", task)
     subject = keywords(re.split(" (?:by|before) ", rest)[0])
     if len(subject & keywords(sentence)) * 2 <= len(subject):
         return False
     participles = _PARTICIPLE.findall(sentence)
-    has_verb = any(each.startswith(verb.lower()) for each in participles if verb)
-    return has_verb or bool(re.search(_IS_FINISHED, sentence))
+    return bool(report) or any(p.startswith(verb.lower()) for p in participles if verb)
+
+
+def _names(phrase: str, task: str) -> bool:
+    """Whether a phrase has only a task's words, including its verb or its object."""
+    words = _stems(phrase)
+    return words <= _stems(task) and bool(words & _stems(_PREPOSITION.split(task)[0]))
+
+
+def _stems(text: str) -> set[str]:
+    # Otherwise "cost" and "costs" differ, as a final t counts as a German ending.
+    return {word.removesuffix("t") for word in keywords(text)}
 
 
 def _firm_sentences(text: str, words: str) -> Iterator[str]:

@@ -10,7 +10,7 @@ from bot.domain.group.registers import EditResult
 from bot.domain.meetings import Attendance, Meeting, Rsvp
 from bot.domain.meetings import attendance as attendance_rules
 from bot.domain.meetings.attendance import AttendanceRecord, AttendanceSheet
-from bot.services.group.unit_of_work import UserUnitOfWork, command, query
+from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
 from bot.services.meetings.lookup import (
     get_by_number,
     quorum_count,
@@ -60,7 +60,7 @@ def record(
     stored = attendance_rules.from_meeting(meeting)
     clusters = _clusters(work, meeting)
     marked = attendance_rules.parse_form(
-        form, clusters=clusters, externals=_externals(work, meeting)
+        form, clusters=clusters, externals=possible_guests(work, meeting)
     )
     form.raise_errors()
     if marked == stored:
@@ -96,7 +96,7 @@ def _require_editable(work: UserUnitOfWork, meeting: Meeting) -> Meeting:
 def expected(work: UserUnitOfWork, meeting: Meeting) -> Attendance:
     """Return the attendance that the replies to the invitation suggest."""
     people = work.directory().people
-    guests = _externals(work, meeting)
+    guests = possible_guests(work, meeting)
     answers = rsvp_rows.of_meeting(work.session, meeting.id)
     keys = (people.get(r.person_id, "") for r in answers if r.answer is Rsvp.YES)
     return attendance_rules.suggest(
@@ -108,7 +108,7 @@ def expected(work: UserUnitOfWork, meeting: Meeting) -> Attendance:
 
 def _sheet(work: UserUnitOfWork, meeting: Meeting) -> AttendanceSheet:
     clusters = _clusters(work, meeting)
-    guests = _externals(work, meeting)
+    guests = possible_guests(work, meeting)
     stored = marked = attendance_rules.from_meeting(meeting)
     if stored == AttendanceRecord():
         marked = AttendanceRecord(attendance=expected(work, meeting))
@@ -135,7 +135,7 @@ def _clusters(work: UserUnitOfWork, meeting: Meeting) -> dict[str, str]:
     return {key: lineage.name(key) for key in (*active, *ended)}
 
 
-def _externals(work: UserUnitOfWork, meeting: Meeting) -> dict[str, str]:
+def possible_guests(work: UnitOfWork, meeting: Meeting) -> dict[str, str]:
     """Map the keys of guests who could have attended to their display names."""
     parties = work.directory()
     organisations = guest_rows.organisations(work.session, work.sig.id)

@@ -52,6 +52,17 @@ def test_members_tasks_and_agreements_are_ticked(group):
         "Piet drafts the letter by 24/5.": ["Draft the letter"],
         "Piet sent an offer that expires by 24/5.": [],
         "The white paper was approved.": ["The white paper was approved"],
+        "The group agreed to keep it open until 15 May.": [
+            "The group agreed to keep it open until 15 May"
+        ],
+        "The group settled on a target of 30%.": [
+            "The group settled on a target of 30%"
+        ],
+        "Piet volunteered to write the note by 3 May.": ["Write the note"],
+        "Piet -> set up the webinar (10 May)": ["Set up the webinar"],
+        "Piet could write the note by 3 May.": [],
+        "Piet should write the note by 3 May, maybe.": [],
+        "Action: Survey Launch: Send the survey. (Piet)": ["Send the survey"],
         "Piet will be away.": [],
         "Piet will probably call the printer.": [],
         "If it rains, Piet will order a tent.": [],
@@ -389,3 +400,43 @@ def test_report_in_a_review_is_only_ticked(group):
 
     assert not draft.items
     assert draft.unmentioned[FIRST_TO_REVIEW].selected
+
+
+def test_short_report_must_name_what_the_task_produces(group):
+    group.save(
+        2, "Action: Piet to translate the guide of the port into Polish by 1 May"
+    )
+    cases = {
+        "Guide done. It rained.": True,
+        "1) Actions\nGuide done. It rained.": True,
+        "Old actions\n- Polish translation is done": True,
+        "Piet has finished the translation.": True,
+        "The ports guide is done.": True,
+        "Port done.": False,
+        "The Danish guide is done.": False,
+    }
+    for text, is_done in cases.items():
+        draft = group.preview(3, NOTES + text).draft
+        assert any(item.selected for item in draft.to_review) == is_done, text
+        assert not draft.items, text
+
+
+@pytest.mark.parametrize(
+    ("text", "status"),
+    [
+        ("The room is no longer needed, we drop it.", "cancelled"),
+        ("The room was cancelled.", "open"),
+        ("The price of the room has dropped.", "open"),
+        ("If the room is no longer needed, we drop it.", "open"),
+    ],
+)
+def test_action_that_is_no_longer_needed_is_dropped(group, text, status):
+    group.save(2, NOTES + text)
+
+    assert group.statuses()[0] == status
+
+
+def test_postponement_is_not_offered_as_an_action_too(group):
+    text = f"{NOTES}Old actions\n- Room: not ready yet, new deadline 31 May"
+
+    assert [item.numbers for item in group.preview(2, text).draft.items] == [(1,)]

@@ -12,6 +12,7 @@ from bot.domain.common import dates
 from bot.domain.common.folding import fold_aligned
 from bot.domain.common.personal_data.person_names import MAX_NAME, name_words
 from bot.domain.minutes.notes import statuses, vocabulary
+from bot.domain.minutes.notes.duplicates import keywords
 from bot.domain.minutes.notes.models import MAX_ITEM_LENGTH, MAX_ITEMS, ProposedAction
 from bot.domain.minutes.notes.people import (
     EDGES,
@@ -326,9 +327,14 @@ def as_sentence(text: str) -> str:
 def _without_label(text: str) -> str:
     """Drop a label that the task repeats, as in "Flyer: Prepare a flyer"."""
     label, _, task = text.partition(": ")
-    is_task = starts_with_verb(task) or (label.istitle() and task[:1].isupper())
+    # Teams makes up a label for each task, such as "Survey Launch".
+    is_recap = (
+        label.istitle() and label.replace(" ", "").isalpha() and task[:1].isupper()
+    )
+    if is_recap and keywords(label) & keywords(task):
+        return task
     words = set(name_words(label))
-    is_repeated = is_task and words and words <= set(name_words(task))
+    is_repeated = starts_with_verb(task) and words and words <= set(name_words(task))
     return task if is_repeated else text
 
 

@@ -8,7 +8,11 @@ from bot.domain.minutes.notes.actions import ActionReader
 from bot.domain.minutes.notes.models import MAX_ITEM_LENGTH, ProposedAction
 from bot.domain.minutes.notes.participants.attendees import is_office
 from bot.domain.minutes.notes.people import NameRecogniser, starts_with_verb
-from bot.domain.minutes.notes.prose import is_announcement, split_statements
+from bot.domain.minutes.notes.prose import (
+    is_announcement,
+    is_clear_decision,
+    split_statements,
+)
 from bot.domain.minutes.notes.vocabulary import mentions
 
 _OWNER = r"(?:[A-Z]{2,3}|Clerk|All)"
@@ -18,6 +22,8 @@ _TO_ACTION = re.compile(
 )
 _SUBJECT_INITIAL = re.compile(r"\b(?!Th[ie]|It )([A-Z])[a-z]+ (?:will|would|to|agreed)")
 _DEADLINE = "by|before|until|till|deadline|due"
+_DATE_IN_BRACKETS = re.compile(r"\(\d[^()]{1,20}\)\W*$")
+_HEDGE = "can|could|would|should|may(?= [a-z])|might|maybe|perhaps|probably|not"
 _NO_TASK = "is|are|was|were|said|says|told|thinks"
 _MAX_SENTENCES = 30
 # "Jo offered to help" and "Jo will look into this" need the sentence before them.
@@ -83,14 +89,24 @@ def gives_task(paragraph: str, margin: str) -> bool:
 
 def has_owner_and_deadline(sentence: str, reader: ActionReader) -> bool:
     """Whether a sentence gives a member a deadline, as in "Jo books it by 3 May"."""
-    if not reader.people.has_group or not mentions(_DEADLINE, sentence):
+    has_date = mentions(_DEADLINE, sentence) or _DATE_IN_BRACKETS.search(sentence)
+    if not (reader.people.has_group and has_date) or is_clear_decision(sentence):
         return False
-    main = re.split(r" (?:if|whether) ", sentence)[0]
+    main = _main_clause(sentence)
     if is_announcement(main) or mentions(_NO_TASK, main):
         return False
     action = reader.read(sentence)
     is_ahead = action.due is not None and action.due > reader.held_on
     return is_ahead and any(map(reader.people.are_members, action.owners))
+
+
+def is_hedged(sentence: str) -> bool:
+    """Whether a sentence such as "Jo could book it" stops short of a commitment."""
+    return mentions(_HEDGE, _main_clause(sentence))
+
+
+def _main_clause(sentence: str) -> str:
+    return re.split(r" (?:if|whether) ", sentence)[0]
 
 
 def _has_task(text: str) -> bool:

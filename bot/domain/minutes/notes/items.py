@@ -15,7 +15,11 @@ from bot.domain.minutes.notes.actions import (
     is_reported_done,
 )
 from bot.domain.minutes.notes.agreements import Assembly
-from bot.domain.minutes.notes.assignments import has_owner_and_deadline, with_marker
+from bot.domain.minutes.notes.assignments import (
+    has_owner_and_deadline,
+    is_hedged,
+    with_marker,
+)
 from bot.domain.minutes.notes.decisions import DecisionCollector
 from bot.domain.minutes.notes.duplicates import deduplicate, keywords, tell_apart
 from bot.domain.minutes.notes.lines import NotesLine
@@ -465,14 +469,25 @@ class ItemCollector:
                 others.append(sentence)
             if is_statement and self._add_assigned(sentence, line):
                 continue
-            has_room = is_statement and len(self._guessed_actions) < MAX_GUESSES
-            if has_room and (is_task or has_owner_and_deadline(sentence, self._reader)):
-                action = self._reader.read(sentence)
-                if not (is_task or line.is_struck) and starts_with_verb(action.text):
-                    self._assigned.append(action)  # "Jo books it by 3 May"
-                else:
-                    self._guessed_actions.append(replace(action, selected=False))
+            if is_statement and len(self._guessed_actions) < MAX_GUESSES:
+                self._add_loose_task(sentence, line, is_commitment=is_task)
         self._add_prose(" ".join(others))
+
+    def _add_loose_task(
+        self, sentence: str, line: NotesLine, *, is_commitment: bool
+    ) -> None:
+        """Tick "Jo books it by 3 May", and only suggest what is less definite."""
+        is_dated = has_owner_and_deadline(sentence, self._reader)
+        if not (is_dated or is_commitment):
+            return
+        action = self._reader.read(sentence)
+        is_doubtful = (
+            line.is_struck or is_hedged(sentence) or self._assigned[MAX_ITEMS:]
+        )
+        if is_dated and starts_with_verb(action.text) and not is_doubtful:
+            self._assigned.append(action)
+        else:
+            self._guessed_actions.append(replace(action, selected=False))
 
     def _add_assigned(self, sentence: str, line: NotesLine) -> bool:
         """Add the tasks of a sentence like "Anna to write it", if Anna is a member."""

@@ -23,7 +23,7 @@ _GROUP_DECIDES = (
     rf"{_OPENING}(?P<subject>{vocabulary.GROUP})(?: \w+ed .{{1,300}}? and)?"
     r"(?: has| have| also| then| unanimously| ultimately| therefore| all)* "
     r"(?:(?P<firm>(?:decided|resolved|voted) (?:to|not|that|on|against)"
-    r"|approved|adopted)"
+    r"|approved|adopted|settled on)"
     r"|agreed (?:(?P<to>to|not to)|that|on)) (?P<rest>.+)"
 )
 _IMPERSONAL = (

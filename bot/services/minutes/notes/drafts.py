@@ -10,7 +10,7 @@ from bot.domain.common.form_input import FormReader, FormValues
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import Permission
 from bot.domain.group.cluster_profiles import sort_clusters
-from bot.domain.meetings import Meeting
+from bot.domain.meetings import Meeting, MeetingStatus
 from bot.domain.minutes import MinutesFeedback, MinutesSource, edits, linking, outcomes
 from bot.domain.minutes.candidates import link_options
 from bot.domain.minutes.corrections import as_written
@@ -40,6 +40,7 @@ from bot.services.group.unit_of_work import (
     query,
 )
 from bot.services.meetings import reminders as meeting_reminders
+from bot.services.meetings.attendance import possible_guests
 from bot.services.minutes import approvals, circulation, statements
 from bot.services.minutes.notes import items as note_items
 from bot.services.minutes.notes import parser, resends, revisions, routine, typed_text
@@ -267,9 +268,14 @@ def change_meeting(
             "These notes come from this meeting's thread, so they can't be moved to "
             "another.",
         )
+    guests = draft.attendance.external_present
+    if "guests" in values:
+        guests = form.choices("guests", [*work.directory().people.values()])
     form.raise_errors()
     excused = tuple(key for key in apologies if key not in present)
-    attendance = replace(draft.attendance, present=present, apologies=excused)
+    attendance = replace(
+        draft.attendance, present=present, apologies=excused, external_present=guests
+    )
     if not (is_other and attendance.present == draft.expected.present):
         # Otherwise it is only the suggestion, from the replies for the wrong meeting.
         draft = replace(draft, attendance=attendance)
@@ -404,6 +410,7 @@ def preview_of(work: UnitOfWork, draft: NotesDraft) -> NotesPreview:
     if meeting and draft.resolves:
         feedback = minutes_rows.list_feedback(work.session, meeting.id)
     members, guests = circulation.members_and_guests(work, draft.meeting or 0)
+    following = statements.following(work, meeting or draft.held_on)
     return NotesPreview(
         sig_id=work.sig.id,
         email_members=tuple(members),
@@ -416,7 +423,9 @@ def preview_of(work: UnitOfWork, draft: NotesDraft) -> NotesPreview:
         meeting=meeting,
         meetings=past,
         next_meeting=statements.next_meeting(work, meeting),
-        following=statements.following(work, meeting or draft.held_on),
+        following=following,
+        guests=possible_guests(work, meeting) if meeting else {},
+        skips_meeting=_skips_meeting(work, meeting, following),
         may_schedule=isinstance(work, UserUnitOfWork)
         and work.may(Permission.SCHEDULE_MEETINGS),
         names=directory.names | display_names,
@@ -518,3 +527,14 @@ def save_changed(work: UserUnitOfWork, draft: NotesDraft) -> NotesPreview:
 def _save_and_preview(work: UserUnitOfWork, draft: NotesDraft) -> NotesPreview:
     draft_rows.save(work.session, work.sig.id, work.caller.person.id, draft)
     return preview_of(work, draft)
+
+
+def _skips_meeting(
+    work: UnitOfWork, meeting: Meeting | None, following: Meeting | None
+) -> bool:
+    """Whether a meeting between these two has been cancelled."""
+    if meeting is None or following is None:
+        return False
+    scope = work.session, work.sig.id
+    cancelled = meeting_rows.all_meetings(*scope, status=MeetingStatus.CANCELLED)
+    return any(meeting.starts_at < m.starts_at < following.starts_at for m in cancelled)

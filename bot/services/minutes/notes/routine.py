@@ -20,6 +20,7 @@ from bot.domain.minutes.candidates import candidates_of
 from bot.domain.minutes.comment_cells import CHANGE, find_comments
 from bot.domain.minutes.corrections import action_values, imports_in_force
 from bot.domain.minutes.drafts import NotesDraft, NotesItem
+from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import NotesItemKind, merge_attendance
 from bot.domain.minutes.notes.duplicates import keywords
 from bot.domain.minutes.notes.prose import NEXT_DATE, find_speakers
@@ -63,7 +64,9 @@ def with_questions(
     items = sorted(others, key=lambda item: item.outcome.due or date.max)
     to_review = islice(_maybe_finished(items, draft), _MAX_TO_REVIEW)
     draft = _without_reports(replace(draft, to_review=tuple(to_review)))
-    return draft if draft.is_template else _with_changes(work, draft, items, names)
+    if draft.is_template:
+        return draft
+    return _with_dropped(work, _with_changes(work, draft, items, names), items)
 
 
 def with_finished(draft: NotesDraft) -> NotesDraft:
@@ -83,7 +86,8 @@ def _maybe_finished(
     for item in items:
         words = keywords(item.outcome.text)
         is_due = (item.outcome.due or date.max) <= draft.held_on
-        if is_due or len(words & written) > len(words) * _SHARE_OF_WORDS:
+        is_touched = len(words & written) > len(words) * _SHARE_OF_WORDS
+        if is_due or is_touched or item in finished:
             yield replace(item, selected=item in finished)
 
 
@@ -92,7 +96,9 @@ def _without_reports(draft: NotesDraft) -> NotesDraft:
     ticked = [item for item in draft.to_review if item.selected]
 
     def is_settled(item: NotesItem) -> bool:
-        is_report = item.is_done and not item.numbers
+        is_report = (
+            item.is_done or not (item.selected or item.owners)
+        ) and not item.numbers
         return is_report and any(reports.finished_actions(item.text, ticked))
 
     return replace(draft, items=tuple(i for i in draft.items if not is_settled(i)))
@@ -100,6 +106,29 @@ def _without_reports(draft: NotesDraft) -> NotesDraft:
 
 def _free_text(draft: NotesDraft) -> str:
     return "" if draft.is_template else draft.text[:_SEARCHED_TEXT]
+
+
+def _with_dropped(
+    work: UserUnitOfWork, draft: NotesDraft, actions: Sequence[NotesItem]
+) -> NotesDraft:
+    """Cancel the open actions that free notes say are no longer needed."""
+    found = [*reports.dropped_actions(_free_text(draft), actions)]
+    rows = [replace(a, is_cancelled=True, selected=True) for a in actions if a in found]
+    if not rows:
+        return draft
+    own, _ = _described(work, draft, rows)
+    return replace(draft, items=(*draft.items, *own.items))
+
+
+def _described(
+    work: UserUnitOfWork, draft: NotesDraft, rows: Sequence[NotesItem]
+) -> tuple[NotesDraft, History]:
+    """Return a draft of only these rows with their outcomes, and their history."""
+    own = NotesDraft(
+        token="", meeting=draft.meeting, held_on=draft.held_on, items=tuple(rows)
+    )
+    history = note_items.history_of(work, own, is_whole=False)
+    return outcomes.describe(own, history), history
 
 
 def _with_changes(
@@ -113,19 +142,17 @@ def _with_changes(
     rows = tuple(replace(item, is_done=False, selected=True) for item in found)
     if not rows:
         return draft
-    own = NotesDraft(token="", meeting=draft.meeting, held_on=draft.held_on, items=rows)
-    history = note_items.history_of(work, own, is_whole=False)
-    own = outcomes.describe(own, history)
+    own, history = _described(work, draft, rows)
     own = note_items.with_comment_hints(
         work, own, owners.index_of(work, names), history
     )
     hinted = (questions.with_questions(item, {}) for item in own.items)
     asked = [item for item in hinted if item.is_asked]
     others = (_unless_asked(item, asked) for item in draft.items)
-    return replace(draft, items=(*asked, *others))
+    return replace(draft, items=(*asked, *filter(None, others)))
 
 
-def _unless_asked(item: NotesItem, asked: Sequence[NotesItem]) -> NotesItem:
+def _unless_asked(item: NotesItem, asked: Sequence[NotesItem]) -> NotesItem | None:
     """Untick a task such as "Take over the survey", which a question deals with."""
     is_quoted = any(keywords(item.text) <= keywords(each.comment) for each in asked)
     is_change = mentions(CHANGE, f"{item.text} {item.remark}") or not item.owners
@@ -134,6 +161,8 @@ def _unless_asked(item: NotesItem, asked: Sequence[NotesItem]) -> NotesItem:
         and is_change
         and not (item.numbers or (item.is_decision and item.selected))
     ):
+        if not (item.owners or item.is_decision):  # it is only the remark itself
+            return None
         return replace(
             item, selected=False, choices={}, questions=(), is_untouched=False
         )
