@@ -224,7 +224,7 @@ def _is_outsiders_privacy_request(request: Request, sig_id: int, text: str) -> b
     """Whether someone who isn't a member, perhaps no longer, asks about their data."""
     if members.find(request.deps.db, replace(request.origin, sig_id=sig_id)):
         return False
-    found = recognise(text, _catalogue(request))
+    found = recognise(text.removeprefix("/sig: "), _catalogue(request))
     return found.is_sure and found.intent == "/sig privacy"
 
 

@@ -16,6 +16,8 @@ _NOTES = "\n## Notes\n\n"
 _TITLE_WORDS = "notes minutes meeting call recap monthly of the from on"
 _ROLL = rf"\W*(?:{vocabulary.PRESENT}|{vocabulary.ABSENT})\W*:\W*\w.*"
 _NUMBERED = re.compile(r"\d{1,2}[.)] ")
+# A recap that has lost its bullets: "Grid Fees: They rose."
+_LABELLED = re.compile(r"[A-Z][\w -]{2,50}: [A-Z].*\.")
 # A few words, without the punctuation of a sentence or the number of a record.
 _TOPIC = re.compile(r"[^\W\d][\w'&/-]*(?: [\w'&/-]+){0,5}:?")
 
@@ -63,6 +65,8 @@ def _with_headings(lines: list[str], agenda: Collection[str]) -> Iterator[str]:
         below = plain[at + 1] or plain[at + 2]
         if _is_heading(plain[at], plain[at - 1], below, agenda):
             yield f"\n### {line.strip().removesuffix(':')}\n"
+        elif _LABELLED.match(line):
+            yield f"\n{line}"
         else:
             yield line
 
@@ -73,6 +77,6 @@ def _is_heading(line: str, above: str, below: str, agenda: Collection[str]) -> b
     is_in_list = _NUMBERED.match(above) or _NUMBERED.match(below)
     if is_in_list or not (below and _TOPIC.fullmatch(title)):
         return False
-    if title != line or title.removesuffix(":").casefold() in agenda:
+    if title != line or title.endswith(":") or title.casefold() in agenda:
         return True
     return below.startswith("- ") or (not above and below.endswith("."))

@@ -17,4 +17,5 @@ def test_former_member_can_ask_for_deletion_in_words(new_group):
         assert "Delete my data" in member.say("delete my data").last.reply
         member.channel = member.last.outputs[-1].channel
         assert "Delete my data" in member.type("/sig privacy").last.reply
+        assert "Delete my data" in member.type("/sig delete my data").last.reply
         assert "join" in member.say("show my actions").last.reply.lower()

@@ -50,3 +50,11 @@ def test_topics_are_printed_as_headings(group, notes, headings):
 
 def test_task_in_the_present_tense_has_its_number(group):
     assert "24 May. (A-2)" in printed(group, "Piet drafts the letter by 24 May.")
+
+
+def test_recap_without_bullets_is_printed_in_paragraphs(group):
+    text = printed(
+        group, "Grid Fees: They rose.\nVisit: It is far.\nOther news:\nNone."
+    )
+
+    assert "They rose.\n\nVisit: It is far.\n\n### Other news\n" in text

@@ -92,3 +92,15 @@ def test_owner_who_was_taken_off_is_not_printed_again(group):
 
     for number in (3, 4):
         assert "| Pay the bill | Tallinn Health Cluster |" in group.printed(number)
+
+
+def test_owner_who_left_before_the_meeting_is_not_printed(group):
+    group.save(2, "Action: Piet to pay the bill")
+    (piet,) = stored.column(group.database, "person.id", user_id="UOTHER")
+    group.do(privacy.erase, person_id=piet, names=["Piet Sousa"])
+    left_at = group.record(2).meeting.starts_at
+    stored.update(group.database, "audit_event", {"at": left_at})
+
+    group.save(3, "We talked.")
+
+    assert "| Pay the bill | owner to be confirmed |" in group.printed(3)

@@ -63,6 +63,10 @@ def test_members_tasks_and_agreements_are_ticked(group):
         "Piet could write the note by 3 May.": [],
         "Piet should write the note by 3 May, maybe.": [],
         "Action: Survey Launch: Send the survey. (Piet)": ["Send the survey"],
+        "Piet suggested a van, and everyone agreed.": [
+            "Piet suggested a van, and everyone agreed"
+        ],
+        "Piet said it was late, and everyone agreed.": [],
         "Piet will be away.": [],
         "Piet will probably call the printer.": [],
         "If it rains, Piet will order a tent.": [],
@@ -440,3 +444,7 @@ def test_postponement_is_not_offered_as_an_action_too(group):
     text = f"{NOTES}Old actions\n- Room: not ready yet, new deadline 31 May"
 
     assert [item.numbers for item in group.preview(2, text).draft.items] == [(1,)]
+
+
+def test_there_introduces_attendees(group):
+    assert group.preview(2, "There: Piet, Anna\nIt rained.").draft.attendance.present

@@ -32,6 +32,7 @@ _IMPERSONAL = (
     r"|paper|work plan)"
     r"(?: \S+){0,6}"
     r" (?:was|were) (?:\w+ and )?(?:approved|adopted|authorised)(?! by| at| in| last)"
+    r"|(?:suggested|proposed) .{1,200}? and (?:everyone|the group) agreed(?=\.?$)"
     r"|(?<=\w - )(?:approved|agreed)(?=\.?$))\b"
 )
 _AGREED_OPINION = rf" (?:that )?(?:this|it) (?:(?:is|would be) )?{vocabulary.OPINION}\b"
