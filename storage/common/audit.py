@@ -111,3 +111,16 @@ def has_event(
     """Whether a record has had any of these events."""
     record = {"object_kind": kind, "object_id": record_id}
     return bool(column(session, AuditEventRow.id, sig_id=sig_id, verb=verbs, **record))
+
+
+def has_departure_since(session: Session, sig_id: int, since: datetime) -> bool:
+    """Whether anyone has left the group, or been removed, after that time."""
+    ids = column(
+        session,
+        AuditEventRow.id,
+        sig_id=sig_id,
+        object_kind="person",
+        verb=["left", "removed"],
+        at=After(since),
+    )
+    return bool(ids)

@@ -285,13 +285,11 @@ def _standing_item(item: StandingItem) -> tuple[str, list[str]]:
     title = _standing_title(item)
     if item.kind is StandingItemKind.MINUTES:
         return f"*{title}* — as circulated", []
-    text = (
-        count(len(item.actions), "action is", "actions are")
-        if item.actions
-        else "nothing is"
-    )
-    late = f" ({item.overdue} overdue)" if item.overdue else ""
-    titles = _first([_action(copies) for copies in by_task(item.actions)])
+    tasks = by_task(item.actions)
+    text = count(len(tasks), "action is", "actions are") if tasks else "nothing is"
+    overdue = len(by_task(item.actions[: item.overdue]))  # they are sorted by due date
+    late = f" ({overdue} overdue)" if overdue else ""
+    titles = _first([_action(copies) for copies in tasks])
     if item.done:
         titles.append(":white_check_mark: Completed since the last meeting:")
         titles += _first([_action(copies) for copies in by_task(item.done)])

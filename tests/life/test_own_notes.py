@@ -170,3 +170,11 @@ def test_reminder_points_to_an_unsaved_preview(chair):
         everyday.pass_days(chair.group, 1)
 
     assert any("already sent them" in str(each.blocks) for each in chair.messages())
+
+
+def test_agenda_counts_a_task_for_all_clusters_once(chair):
+    chair.type(f"/meeting minutes {NOTES}Action: All to send logos by 26 November")
+    press(chair, "Save and post minutes")
+    everyday.pass_days(chair.group, 2)
+
+    assert "2 actions are open (2 overdue)" in chair.type("/meeting agenda").last.reply

@@ -302,18 +302,11 @@ def with_action_table(work: UnitOfWork, record: MinutesSource) -> MinutesSource:
     actions = {n: a for n, a in history.actions.items() if a.meeting not in later}
     names = owners.printed_names(work, history.parties)
     rows = action_rows_of(record, replace(history, actions=actions), names)
-    if _has_anyone_left_since(work, meeting):
+    if audit.has_departure_since(work.session, work.sig.id, meeting.starts_at):
         rows = _with_earlier_details(work, rows, history, meetings)
     planned = (each.next_meeting for each in imports_in_force(record.versions))
     next_day = next(filter(None, planned), None) or planned_after(work, meeting)
     return replace(record, action_table=tuple(rows), next_meeting=next_day)
-
-
-def _has_anyone_left_since(work: UnitOfWork, meeting: Meeting) -> bool:
-    return any(
-        audit.has_event_since(work.session, work.sig.id, verb, meeting.starts_at)
-        for verb in ("left", "removed", "erased")
-    )
 
 
 def _with_earlier_details(
