@@ -125,7 +125,7 @@ class ClusterName(NamedTuple):
 class Context:
     """What the user can see of the group; each list of meetings has the nearest first.
 
-    ``due_dates`` are those of the action items that are mentioned or the user's.
+    ``due_dates`` are those of the action items that are mentioned or open.
     ``own_actions`` and ``managed_actions`` are the titles, by reference, of the user's
     open actions and of all others that they may mark as done. ``other_actions`` are
     those that they can only see or take on. ``similar_titles`` looks up the practices,

@@ -27,11 +27,12 @@ def with_open_actions(request: Request, context: Context) -> Context:
         return context
     mine = _open_actions(request, is_mine=True)
     own = {action.ref: action.title for action in mine}
-    others = {each.ref: each.title for each in _open_actions(request, is_mine=False)}
+    visible = _open_actions(request, is_mine=False)
+    others = {action.ref: action.title for action in visible}
     # "One more week" for an overdue action counts from today.
     due_dates = {
         action.ref: max(action.due_on, context.today)
-        for action in mine
+        for action in (*mine, *visible)
         if action.due_on
     }
     context = replace(context, due_dates={**context.due_dates, **due_dates})

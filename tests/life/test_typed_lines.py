@@ -81,3 +81,11 @@ def test_invitation_says_how_to_add_someone_without_a_cluster(group):
 
     assert read_values(chair.client.view)["name"] == "Ingrid Solberg"
     assert "/meeting guests" in str(chair.client.view)
+
+
+def test_extension_of_anothers_action_counts_from_its_due_date(group):
+    group.member.type("/action I will update the website by 10 December").press(
+        "Save.*"
+    )
+
+    assert "17 December" in group.chair.say("one more week for the website").last.reply
