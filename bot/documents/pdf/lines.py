@@ -18,6 +18,7 @@ BULLET = re.compile(
 )
 _MARKER = re.compile(rf"{BULLET.pattern}|\(?(?:\d{{1,2}}|[a-z])[.)][\d.]*")
 _OFFICE = re.compile(r"[,(\[]| [-\u2013] ")
+_GOES_ON = re.compile(r"\)(?: [a-z]+){3}")  # "(NHS) opened a ward"
 _MAX_NAME_LINE = 60  # characters; a longer line may have wrapped
 _BOLD = re.compile(r"bold|black|heavy|demi|cmbx", re.IGNORECASE)
 _LIGATURES = str.maketrans({"ﬀ": "ff", "ﬁ": "fi", "ﬂ": "fl", "ﬃ": "ffi", "ﬄ": "ffl"})
@@ -27,6 +28,7 @@ _WORD_GAP = 0.13
 _SAME_LINE = 0.4
 _RAISED = 0.25
 _SHADOW_OFFSET = 0.3
+_RUN_IN_GAP = 0.3
 # Pieces of one line are this close: in any order, if drawn one after the other, if
 # they also continue a sentence, and after a bullet.
 _ADJACENT_GAP = 0.6
@@ -90,7 +92,7 @@ def are_names(lines: Sequence[Line]) -> bool:
 
 def _is_one_name(text: str) -> bool:
     is_single = len(text) <= _MAX_NAME_LINE and text.count(",") <= 1 and ";" not in text
-    is_closed = text.count("(") == text.count(")")
+    is_closed = text.count("(") == text.count(")") and not _GOES_ON.search(text)
     return is_single and is_closed and is_name(_OFFICE.split(text)[0])
 
 
@@ -163,7 +165,9 @@ def _join_pieces(lines: Iterator[Line], grid: Grid) -> Iterator[Line]:
             is_same_cell = bisect(borders, left.box.centre) == bisect(
                 borders, right.box.centre
             )
-            if is_same_cell and _belong_together(left, right):
+            if (is_same_cell and _belong_together(left, right)) or _is_run_in(
+                left, right
+            ):
                 left = _joined(left, right)
             else:
                 yield left
@@ -197,6 +201,13 @@ def _belong_together(left: Line, right: Line) -> bool:
     if is_next and right.text[0].islower():
         return gap < _MID_SENTENCE_GAP
     return gap < (_JUSTIFIED_GAP if is_next else _ADJACENT_GAP)
+
+
+def _is_run_in(left: Line, right: Line) -> bool:
+    """Whether text follows a bold heading too closely to be in another cell."""
+    # The shading behind a single space is as thin as a cell's border.
+    gap = (right.box.left - left.box.right) / right.size
+    return left.is_bold and not right.is_bold and 0 <= gap < _RUN_IN_GAP
 
 
 def _joined(left: Line, right: Line) -> Line:

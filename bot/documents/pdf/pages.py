@@ -228,6 +228,8 @@ class _Collector(PDFLayoutAnalyzer):
         character.is_aside = self._in_aside[-1]
         if not all(abs(edge) < _MAX_COORDINATE for edge in character.bbox):
             return advance  # far outside any page
+        if character.get_text() == "\N{ZERO WIDTH SPACE}":
+            return advance  # Google Docs adds them, and pdfminer ends a line at each
         drawn = self.page.characters.setdefault(angle, [])
         if not drawn or not _is_overprint(drawn[-1], character):
             drawn.append(character)

@@ -15,6 +15,7 @@ from bot.domain.practices.extraction.case_studies import (
     passages_to_choose,
 )
 from bot.domain.practices.extraction.preselection import suggest_passages
+from bot.domain.practices.extraction.vocabulary import part_of_story
 from templates.imports.passages import checklist
 
 from tools.fuzz_targets import pdf_with
@@ -297,3 +298,57 @@ def test_raised_mark_is_left_out_with_its_footnote(keeps_note):
     description = extract_chosen(document, ticked).content.description
 
     assert (text if keeps_note else text.replace(".²", ".")) in description
+
+
+def test_every_section_of_the_approach_is_begun():
+    parts = map(part, ("Challenge", "Solution", "Implementation", "Method", "Results"))
+    document = Document(blocks=tuple(each for blocks in parts for each in blocks))
+
+    assert "Method has step 0" in suggested(document).content.description
+
+
+def test_heading_is_recognised_before_a_colon():
+    assert part_of_story("Implementation: from figures to interviews", "") == "what"
+
+
+def test_summary_is_not_printed_as_the_challenge():
+    document = Document(blocks=(*part("Executive Summary"), *story().blocks))
+
+    assert suggested(document).content.problem.startswith("Challenge has step 0")
+
+
+def test_result_that_reports_an_outcome_is_preferred():
+    outcome = f"As a result, admissions have fallen. {BODY} {BODY} {BODY} {BODY}"
+    document = Document(
+        blocks=(*story().blocks[:-4], block(f"{BODY} " * 6), block(outcome))
+    )
+
+    assert "have fallen" in suggested(document).content.evidence
+
+
+def test_zero_width_spaces_do_not_swallow_the_real_ones():
+    font = (
+        b"/Own /Encoding << /Differences [126 /uni200B] >> /FirstChar 32 /Widths [%s]"
+    )
+    data = pdf_with(drawn(BODY.replace(" ", "~ ~"), 700).encode())
+    data = data.replace(b"/Helvetica", font % (b"500 " * 94 + b"0"))
+
+    assert read_document("a.pdf", data).text == BODY
+
+
+def test_sentence_about_organisations_is_not_a_list_of_names():
+    first = "Harz Valley Transit (HVT) and Saaremaa Regional"
+    second = "Care District (SCD) launched video calls in homes"
+
+    assert pdf(drawn(first, 700) + drawn(second, 687)).text == f"{first} {second}"
+
+
+def test_shaded_space_does_not_separate_a_run_in_heading():
+    heading = "BT /B 11 Tf 50 700 Td (Results) Tj ET 90 696 2 14 re f "
+    rest = "BT /F 11 Tf 92 700 Td (We did not observe any statistically) Tj ET "
+    data = pdf_with((heading + rest + drawn("significant increase.", 687)).encode())
+    bold = b"/B << /Subtype /Type1 /BaseFont /Helvetica-Bold >> /F <<"
+
+    text = read_document("a.pdf", data.replace(b"/F <<", bold)).text
+
+    assert text == "Results We did not observe any statistically significant increase."

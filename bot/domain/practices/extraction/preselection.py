@@ -16,6 +16,7 @@ _APPROACH_WORDS = 150
 _RESULT_WORDS = 60
 _SUBTITLE_WORDS = 25
 _OVERRUN = 130
+_OUTCOME = re.compile("As a result|Since then")
 _PROBLEM = re.compile(
     r"\b(?:challenges|problems?|difficult|expensive|struggl\w+|lack(?:ed)?|outdated)\b"
 )
@@ -34,9 +35,11 @@ def suggest_passages(passages: Sequence[Passage]) -> set[int]:
     # Further down, a "challenge" is one that came up along the way.
     early = [*prose][: len(prose) // 2 + 1]
     unnamed = about("", "opening")
-    openings = about("background", "opening", "")
-    context = [at for at in openings if prose[at].words > _SUBTITLE_WORDS][:1]
     problem = [at for at in about("problem") if at in early]
+    openings = about("background", "opening", "")
+    if problem:  # a summary would tell the whole story under the challenge's label
+        openings = [at for at in openings if "summary" not in prose[at].heading.lower()]
+    context = [at for at in openings if prose[at].words > _SUBTITLE_WORDS][:1]
     problem = problem or _likely_problem(prose, unnamed, early)
     chosen = {at for at in context if at in early}
     chosen.update(_opening(problem, prose, _CHALLENGE_WORDS))
@@ -44,9 +47,16 @@ def suggest_passages(passages: Sequence[Passage]) -> set[int]:
     results = [at for at in about("evidence") if prose[at].words < _TARGET_WORDS / 2]
     results = _quotable(prose, results) or _likely_results(prose, about("", "what"))
     chosen.update(_opening(results, prose, _RESULT_WORDS))
-    approach = [at for at in about("what") or later or unnamed if at not in chosen]
+    named = _section_openings_first(prose, about("what"))
+    approach = [at for at in named or later or unnamed if at not in chosen]
     room = _TARGET_WORDS - sum(prose[at].words for at in chosen)
     return chosen.union(_opening(approach, prose, max(room, _APPROACH_WORDS)))
+
+
+def _section_openings_first(prose: dict[int, Passage], indexes: list[int]) -> list[int]:
+    """Put each section's first passage in front, so that one doesn't take all room."""
+    first = {prose[at].heading: at for at in reversed(indexes)}
+    return sorted(indexes, key=lambda at: first[prose[at].heading] != at)
 
 
 def _likely_problem(
@@ -57,12 +67,12 @@ def _likely_problem(
 
 
 def _quotable(prose: dict[int, Passage], results: list[int]) -> list[int]:
-    """Prefer an opening result with a figure that fits the paper's results box."""
+    """Prefer an opening result with a figure that fits the box, or a stated outcome."""
     for at in results[:2]:
         text = prose[at].text
         if len(text) <= LIMITS["evidence"] and sentences.has_figure(text):
             return [at]
-    return results
+    return [at for at in results if _OUTCOME.match(prose[at].text)][:1] or results
 
 
 def _likely_results(prose: dict[int, Passage], indexes: Sequence[int]) -> list[int]:

@@ -256,6 +256,9 @@ def part_of_story(heading: str, topic: str) -> str:
     """Guess what a section is about, where its ``topic`` is unknown or broad."""
     if topic not in {"", "kind", "what", "other"}:
         return topic
+    label, colon, _ = heading.partition(": ")
+    if colon and (part := part_of_story(label, topic_of(label))) in _HINTS:
+        return part
     words = _words(heading) if len(heading) <= _MAX_HEADING_LENGTH else ""
     hinted = (part for part, hint in _HINTS.items() if hint.search(words))
     return next(hinted, "" if topic == "kind" else topic)
