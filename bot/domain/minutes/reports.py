@@ -21,18 +21,22 @@ _IN_DOUBT = (
     rf"{vocabulary.RESERVATION}|not|\w+n['\u2019]t"
     "|no(?! (?:comment|change|amend|longer))"
     "|nobody|none|never|nothing|be|when|once|until|whether|should|would|could|might"
-    "|will|must|half|some|first|almost|nearly|asked|hopes?|thinks?"
+    "|will|must|in part|half|some|first|almost|nearly|asked|hopes?|thinks?"
 )
 _FINISHED = "(?:done|completed?|finished)"
 _IS = r"(?: (?:is|are|was|were|has|have|been|now))*"
 # Each captures the words that say what has been finished or dropped.
 _IS_FINISHED = re.compile(
-    rf"(?i)(.+?){_IS} {_FINISHED}\W*$|.*\b(?:has|have) (?:finished|completed) (.+)"
+    rf"(?i)(.+?){_IS} {_FINISHED}(?:\W*$|, )"
+    r"|.*\b(?:has|have) (?:finished|completed) (.+)"
 )
 _NOT_NEEDED = "no longer (?:needed|required|relevant)|(?:is|are|was|were) dropped"
-_IS_DROPPED = re.compile(rf"(?i)(.+?){_IS} (?:{_NOT_NEEDED})")
+_IS_DROPPED = re.compile(rf"(?i)\W*we drop ([^,;]+)|(.+?){_IS} (?:{_NOT_NEEDED})")
 _PREPOSITION = re.compile(" (?:of|for|from|to|into|in|on|at|with|about) ")
-_PARTICIPLE = re.compile(r"\b(?:has|have|been|is|are|was|were) (\w+ed)\b")
+_IRREGULAR = {"written": "write", "sent": "send", "made": "make", "paid": "pay"}
+_PARTICIPLE = re.compile(
+    rf"\b(?:has|have|been|is|are|was|were) (\w+ed|\w*read|{'|'.join(_IRREGULAR)})\b"
+)
 
 
 def approves(text: str, minutes: Approval) -> bool:
@@ -53,10 +57,10 @@ def finished_actions(text: str, actions: Sequence[NotesItem]) -> Iterator[NotesI
 
 def dropped_actions(text: str, actions: Sequence[NotesItem]) -> Iterator[NotesItem]:
     """Yield the actions that notes plainly report as no longer needed."""
-    for report in filter(
-        None, map(_IS_DROPPED.match, _firm_sentences(text, _NOT_NEEDED))
-    ):
-        yield from _only([a for a in actions if _names(report[1], a.outcome.text)])
+    for sentence in _firm_sentences(text, f"we drop|{_NOT_NEEDED}"):
+        if report := _IS_DROPPED.match(sentence):
+            phrase = report[1] or report[2]
+            yield from _only([a for a in actions if _names(phrase, a.outcome.text)])
 
 
 def _only(found: list[NotesItem]) -> list[NotesItem]:
@@ -69,12 +73,16 @@ def _finishes(sentence: str, task: str) -> bool:
     report = _IS_FINISHED.match(sentence)
     if report and _names(report[1] or report[2], task):
         return True
-    verb, _, rest = task.partition(" ") if starts_with_verb(task) else ("", "", task)
+    verb, _, rest = task.partition(" ")
+    rest = rest if starts_with_verb(task) else task
     subject = keywords(re.split(" (?:by|before) ", rest)[0])
-    if len(subject & keywords(sentence)) * 2 <= len(subject):
-        return False
-    participles = _PARTICIPLE.findall(sentence)
-    return bool(report) or any(p.startswith(verb.lower()) for p in participles if verb)
+    # What follows a comma may be about something else.
+    shared = len(subject & keywords(report[0] if report else sentence))
+    is_named = shared * 2 > len(subject)
+    for participle in _PARTICIPLE.finditer(sentence):
+        if _IRREGULAR.get(participle[1], participle[1]).startswith(verb.lower()):
+            return is_named or _names(sentence[participle.end() :], task)
+    return is_named and bool(report)
 
 
 def _names(phrase: str, task: str) -> bool:

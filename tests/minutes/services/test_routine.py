@@ -67,6 +67,10 @@ def test_members_tasks_and_agreements_are_ticked(group):
             "Piet suggested a van, and everyone agreed"
         ],
         "Piet said it was late, and everyone agreed.": [],
+        "Jo proposed a van, and the team agreed.": [
+            "Jo proposed a van, and the team agreed"
+        ],
+        "It is far, so we go for a webinar.": ["It is far, so we go for a webinar"],
         "Piet will be away.": [],
         "Piet will probably call the printer.": [],
         "If it rains, Piet will order a tent.": [],
@@ -416,6 +420,9 @@ def test_short_report_must_name_what_the_task_produces(group):
         "Old actions\n- Polish translation is done": True,
         "Piet has finished the translation.": True,
         "The ports guide is done.": True,
+        "- guide is finished, thanks Piet": True,
+        "Actions review\nGuide done, 12 pages. Photos not sent yet.": True,
+        "Guide done, in part.": False,
         "Port done.": False,
         "The Danish guide is done.": False,
     }
@@ -429,6 +436,7 @@ def test_short_report_must_name_what_the_task_produces(group):
     ("text", "status"),
     [
         ("The room is no longer needed, we drop it.", "cancelled"),
+        ("We drop the room, no longer needed.", "cancelled"),
         ("The room was cancelled.", "open"),
         ("The price of the room has dropped.", "open"),
         ("If the room is no longer needed, we drop it.", "open"),
@@ -448,3 +456,27 @@ def test_postponement_is_not_offered_as_an_action_too(group):
 
 def test_there_introduces_attendees(group):
     assert group.preview(2, "There: Piet, Anna\nIt rained.").draft.attendance.present
+
+
+def test_irregular_verbs_report_finished_work(group):
+    group.save(
+        2,
+        "Action: Piet to write the foreword\nAction: Piet to proofread the full draft",
+    )
+
+    text = f"{NOTES}Piet has proofread the draft. Foreword is written."
+
+    assert sum(item.selected for item in group.preview(3, text).draft.to_review) == 2
+
+
+def test_people_excused_after_the_list_are_not_present(group):
+    found = group.preview(
+        2, "Present: Anna, Jo. Piet and Eva excused."
+    ).draft.attendance
+
+    assert (len(found.present), len(found.apologies)) == (1, 1)
+
+
+@pytest.mark.parametrize("words", ["noted that it rains", "raised concerns"])
+def test_anyone_who_spoke_is_expected(group, words):
+    assert group.preview(2, f"Piet {words}.").draft.expected.present

@@ -32,7 +32,8 @@ _IMPERSONAL = (
     r"|paper|work plan)"
     r"(?: \S+){0,6}"
     r" (?:was|were) (?:\w+ and )?(?:approved|adopted|authorised)(?! by| at| in| last)"
-    r"|(?:suggested|proposed) .{1,200}? and (?:everyone|the group) agreed(?=\.?$)"
+    rf"|(?:suggested|proposed) .{{1,200}}? and {vocabulary.GROUP} agreed(?=\.?$)"
+    r"|so we(?:'ll| will)? go (?:for|with)"
     r"|(?<=\w - )(?:approved|agreed)(?=\.?$))\b"
 )
 _AGREED_OPINION = rf" (?:that )?(?:this|it) (?:(?:is|would be) )?{vocabulary.OPINION}\b"
@@ -51,7 +52,8 @@ _MEETING_CHANGE = (
 _AGREED_TO = r"(?:[^:.]{1,80}: )?agreed (?:not )?to \w+ \S"
 _SPEAKER = re.compile(
     r"\b([A-ZÀ-Þ]\w+(?: [A-ZÀ-Þ]\w+)?) (?:said|asked|confirmed|described|explained"
-    r"|presented|proposed|reported|suggested|thanked)\b"
+    r"|presented|proposed|reported|suggested|thanked|noted|raised|showed|mentioned"
+    r"|highlighted|emphasi[sz]ed|outlined|pointed out|walked through)\b"
 )
 _MODAL = r"\b(?:will|would|shall|should|must)\b"
 
