@@ -20,6 +20,7 @@ _NUMBERED = re.compile(r"\d{1,2}[.)] ")
 _LABELLED = re.compile(r"[A-Z][\w -]{2,50}: [A-Z].*\.")
 # A few words, without the punctuation of a sentence or the number of a record.
 _TOPIC = re.compile(r"[^\W\d][\w'&/-]*(?: [\w'&/-]+){0,5}:?")
+_BRIEF_TOPIC = re.compile(r"[A-Z]\w+(?: \w+)?(?<!ed)(?<!done)(?<! ok)")
 
 
 def with_layout(text: str, meeting: Meeting) -> str:
@@ -40,7 +41,8 @@ def with_layout(text: str, meeting: Meeting) -> str:
         del lines[0]
     if roll:
         listed = attendance.rstrip()
-        head = head.replace(listed, f"{listed}\n\n{HARD_BREAK.join(roll)}", 1)
+        names = f"### By name\n\n{HARD_BREAK.join(roll)}"
+        head = head.replace(listed, f"{listed}\n\n{names}", 1)
     if "\n### " not in notes:
         agenda = {item.title.casefold() for item in meeting.agenda}
         lines = [*_with_headings(lines, agenda | OTHER_BUSINESS)]
@@ -78,5 +80,7 @@ def _is_heading(line: str, above: str, below: str, agenda: Collection[str]) -> b
     if is_in_list or not (below and _TOPIC.fullmatch(title)):
         return False
     if title != line or title.endswith(":") or title.casefold() in agenda:
+        return True
+    if above.endswith(".") and _BRIEF_TOPIC.fullmatch(title):
         return True
     return below.startswith("- ") or (not above and below.endswith("."))

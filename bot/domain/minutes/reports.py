@@ -22,6 +22,7 @@ _IN_DOUBT = (
     "|no(?! (?:comment|change|amend|longer))"
     "|nobody|none|never|nothing|be|when|once|until|whether|should|would|could|might"
     "|will|must|in part|half|some|first|almost|nearly|asked|hopes?|thinks?"
+    f"|gets?|wants?|needs?|{vocabulary.DEADLINE}"
 )
 _FINISHED = "(?:done|completed?|finished)"
 _IS = r"(?: (?:is|are|was|were|has|have|been|now))*"

@@ -24,7 +24,7 @@ def test_title_and_attendance_are_not_repeated_under_notes(group):
     head, notes = text.split("## Notes\n\n")
     assert notes.startswith("It rained.")
     assert "Feb meeting" not in text
-    assert "Guest: Jo" in head.partition("## Present")[2]
+    assert "Guest: Jo" in head.partition("### By name")[2]
 
 
 @pytest.mark.parametrize("line", ["Notes by Anna", "Meeting in Porto", "Guest: Jo"])
@@ -41,6 +41,8 @@ def test_first_line_with_other_facts_stays(group, line):
         ("1. Grid fees\n2. Visit\nBoth were hard.", 0),
         ("1. Piet to call Jo\nIt is urgent.", 0),
         ("Fees went up\nThey may fall.", 0),
+        ("Paper\nIt is long.\nNext steps\nPiet: print it", 2),
+        ("Budget approved\nIt is small.", 0),
         ("Fees went up.\n- In Porto", 0),
     ],
 )

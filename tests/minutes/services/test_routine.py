@@ -71,6 +71,12 @@ def test_members_tasks_and_agreements_are_ticked(group):
             "Jo proposed a van, and the team agreed"
         ],
         "It is far, so we go for a webinar.": ["It is far, so we go for a webinar"],
+        "Action: Legal Check: Ask a lawyer about fees. (Piet)": [
+            "Ask a lawyer about fees"
+        ],
+        "Action: Porto Visit: Book a large bus (Piet)": [
+            "Porto Visit: Book a large bus"
+        ],
         "Piet will be away.": [],
         "Piet will probably call the printer.": [],
         "If it rains, Piet will order a tent.": [],
@@ -376,6 +382,8 @@ def test_action_that_is_reported_as_done_starts_ticked(group):
         "The room is booked, but only for the morning.": False,
         "The room has been cleaned.": False,
         "The room is closed.": False,
+        "Anna wants to get the room done.": False,
+        "Anna sees that the room is booked by Friday.": False,
         "The flyer is done, the room comes later.": False,
         "The logos are done.": False,  # perhaps not by every cluster
     }

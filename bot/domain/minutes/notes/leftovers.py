@@ -3,7 +3,6 @@
 import html
 import re
 from collections.abc import Iterable
-from itertools import islice
 from typing import NamedTuple
 
 from bot.domain.common.folding import letters_only
@@ -11,8 +10,6 @@ from bot.domain.common.folding import letters_only
 _TABLE = re.compile(r"(?m)(?:^(?:\||[^\t\n]*\t).*\n?){2,}")
 _ATTENDANCE = re.compile(r"(?m)^\W{0,9}Present\W{0,9}\n((?:[^#\n].*\n|\n)+)")
 _ENTRY = re.compile(r"(?m)^- \**D-\d.*\n?")
-_LABEL = re.compile(r"(?m)^[\w *]{1,30}:")
-_MAX_LABELS = 10
 _Row = tuple[str, ...]
 
 
@@ -51,13 +48,8 @@ def without_old_attendance(text: str, earlier: Iterable[str]) -> str:
     section = _ATTENDANCE.search(text)
     known = (_ATTENDANCE.search(html.unescape(body)) for body in earlier)
     lists = {letters_only(each[1]) for each in known if each}
-    if section is None:
-        return text
-    # The writer's own lines, such as "Present: Anna", are printed beneath the list.
-    labels = (each.start() for each in _LABEL.finditer(text, *section.span(1)))
-    for end in reversed([*islice(labels, _MAX_LABELS), section.end()]):
-        if letters_only(text[section.start(1) : end]) in lists:
-            return f"{text[: section.start(1)]}\n{text[end:]}"
+    if section and letters_only(section[1]) in lists:
+        return f"{text[: section.start(1)]}\n{text[section.end() :]}"
     return text
 
 
