@@ -170,6 +170,8 @@ def _send_proof(
 def _publish(request: Request, job: Job, draft: PaperDraft) -> None:
     def save_and_post(uploader: FileUpload) -> None:
         edition = _store(request, draft)
+        if not job.is_resumed:
+            request.reply(proof_views.published(edition), instead=True)
         files, error = pdf_and_word(edition, draft.pictures)
         files |= draft.files(ExportFormat.GFM) | citation_file(edition, draft.document)
         comment = draft_views.file_comment(edition)

@@ -147,6 +147,11 @@ def changed_since(proof: str, edition: Edition) -> str:
     )
 
 
+def published(edition: Edition) -> Post:
+    """Replace the question under a proof."""
+    return paragraph(f"You've published this proof as edition {edition.version}.")
+
+
 def already_published(edition: Edition, sig_id: int) -> Post:
     """Answer a second press of *Publish*."""
     text = f"This proof has already been published as edition {edition.version}."

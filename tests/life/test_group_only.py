@@ -225,3 +225,13 @@ def test_chair_confirms_wording_that_only_the_finished_paper_has(group, author):
     chair.press(_OWN_WORDING).press("Publish…").press("edition_publish")
 
     assert group.bot.values("SELECT id FROM edition WHERE state = 'published'")
+
+
+def test_proof_and_home_show_that_the_paper_is_published(group, author):
+    share(author, "publish")
+
+    chair = group.chair.type("/whitepaper publish").press("edition_publish")
+
+    assert not any("edition_publish" in str(each.blocks) for each in chair.messages())
+    chair.do("opens Home", chair.client.open_home)
+    assert "For the next edition" in str(chair.client.home)

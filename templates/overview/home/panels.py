@@ -121,6 +121,8 @@ def paper(home: Home) -> Panel:
     if edition:
         status = "/whitepaper status"
         steps.append(buttons.button("View status", second, sig_id, argument=status))
+        if home.unwritten:
+            lines.append("*For the next edition*")
         lines += _missing(home)
     return Panel(title, blocks_of("\n".join(lines), steps))
 

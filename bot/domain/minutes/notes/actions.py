@@ -76,7 +76,7 @@ _NUMBER_DONE = (
     rf"|({_CANCELLED}))"
 )
 _NAMES_AFTER = re.compile(r"(?::| by | \()[^.;]{1,200}")
-# "Survey Launch: Send the survey. (Anna)"
+# Teams writes tasks like "Survey Launch: Send the survey. (Anna)".
 _RECAP_TASK = re.compile(r"[A-Z][A-Za-z -]{2,60}: [A-Z].{1,500}\. \([^()]{1,200}\)")
 _REPORTED_DONE = rf"\b(?:is|was|are|were|been|now|ist|est) {vocabulary.DONE}\b"
 
