@@ -101,7 +101,8 @@ def _firm_sentences(text: str, words: str) -> Iterator[str]:
     """Yield the sentences that have certain words, and no question or reservation."""
     lines = (line for line in text.split("\n") if mentions(words, line))
     for line in islice(lines, _MAX_LINES):
-        if "~" in line or line[MAX_ITEM_LENGTH:]:
+        is_row_or_struck = re.search(r"[|~]|\w\t", line)
+        if is_row_or_struck or line[MAX_ITEM_LENGTH:]:
             continue
         for sentence in split_statements(line):
             is_doubtful = "?" in sentence or mentions(_IN_DOUBT, sentence)

@@ -234,7 +234,7 @@ def test_lost_edit_does_not_take_its_neighbour_with_it(group):
 
 
 def test_added_sentence_that_may_be_an_action_is_asked_about(group):
-    added = "Piet offered to send the slides to everybody by 10 February."
+    added = "Piet could send the slides to everybody by 10 February."
     view = group.correct(1, GREEN, f"{added}\n\n{GREEN}")
 
     assert group.confirm(group.reply(view, "yes")).actions == 1

@@ -82,7 +82,7 @@ def _maybe_finished(
     """Yield the actions that were due, and any others that free notes touch on."""
     text = _free_text(draft)
     written = set[str]().union(*map(keywords, text.split("\n")))
-    finished = [*reports.finished_actions(text, items)] if items else []
+    finished = [*reports.finished_actions(text, _unlinked(items, draft))]
     for item in items:
         words = keywords(item.outcome.text)
         is_due = (item.outcome.due or date.max) <= draft.held_on
@@ -104,6 +104,12 @@ def _without_reports(draft: NotesDraft) -> NotesDraft:
     return replace(draft, items=tuple(i for i in draft.items if not is_settled(i)))
 
 
+def _unlinked(actions: Sequence[NotesItem], draft: NotesDraft) -> list[NotesItem]:
+    """Leave out actions with an item of their own, which may be unticked on purpose."""
+    linked = draft.actions
+    return [each for each in actions if linked.isdisjoint(each.numbers)]
+
+
 def _free_text(draft: NotesDraft) -> str:
     return "" if draft.is_template else draft.text[:_SEARCHED_TEXT]
 
@@ -112,7 +118,7 @@ def _with_dropped(
     work: UserUnitOfWork, draft: NotesDraft, actions: Sequence[NotesItem]
 ) -> NotesDraft:
     """Cancel the open actions that free notes say are no longer needed."""
-    found = [*reports.dropped_actions(_free_text(draft), actions)]
+    found = [*reports.dropped_actions(_free_text(draft), _unlinked(actions, draft))]
     rows = [replace(a, is_cancelled=True, selected=True) for a in actions if a in found]
     if not rows:
         return draft
