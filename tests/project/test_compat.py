@@ -162,8 +162,6 @@ UNUSED_ARGUMENTS = {
     "paper_import.reimport_of(purposes)",
     "search.index_group(sig_id)",  # everything that has changed is indexed
     "search.index_practice(is_new)",
-    "waiting.pause(sig_id)",  # a pause applies to all of a person's groups
-    "waiting.resume(sig_id)",
     "waiting.replan_digests(work)",  # the plan doesn't depend on pauses
 }
 

@@ -72,7 +72,7 @@ def test_members_tasks_and_agreements_are_ticked(group):
         ],
         "It is far, so we go for a webinar.": ["It is far, so we go for a webinar"],
         "Action: Legal Check: Ask a lawyer about fees. (Piet)": [
-            "Ask a lawyer about fees"
+            "Legal Check: Ask a lawyer about fees"
         ],
         "Action: Porto Visit: Book a large bus (Piet)": [
             "Porto Visit: Book a large bus"

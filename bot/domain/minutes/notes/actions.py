@@ -12,6 +12,7 @@ from bot.domain.common import dates
 from bot.domain.common.folding import fold_aligned
 from bot.domain.common.personal_data.person_names import MAX_NAME, name_words
 from bot.domain.minutes.notes import statuses, vocabulary
+from bot.domain.minutes.notes.duplicates import keywords
 from bot.domain.minutes.notes.models import MAX_ITEM_LENGTH, MAX_ITEMS, ProposedAction
 from bot.domain.minutes.notes.people import (
     EDGES,
@@ -76,8 +77,6 @@ _NUMBER_DONE = (
     rf"|({_CANCELLED}))"
 )
 _NAMES_AFTER = re.compile(r"(?::| by | \()[^.;]{1,200}")
-# Teams writes tasks like "Survey Launch: Send the survey. (Anna)".
-_RECAP_TASK = re.compile(r"[A-Z][A-Za-z -]{2,60}: [A-Z].{1,500}\. \([^()]{1,200}\)")
 _REPORTED_DONE = rf"\b(?:is|was|are|were|been|now|ist|est) {vocabulary.DONE}\b"
 
 
@@ -121,8 +120,9 @@ class ActionReader:
         if action.number and pattern(vocabulary.CARRIED_FORWARD).fullmatch(rest):
             action = replace(action, text="", is_carried_forward=True)
         owners = action.owners or self.people.within(action.text)
-        text = _without_label(action.text, is_recap=bool(_RECAP_TASK.fullmatch(whole)))
-        return replace(action, text=as_sentence(text), owners=owners)
+        return replace(
+            action, text=as_sentence(_without_label(action.text)), owners=owners
+        )
 
     def read_all(self, text: str, owners: tuple[str, ...] = ()) -> list[ProposedAction]:
         """Read an item that may hold several actions: "Anna to ask; Piet to answer"."""
@@ -324,14 +324,17 @@ def as_sentence(text: str) -> str:
     return text[0].upper() + text[1:] if first.isalpha() and first.islower() else text
 
 
-def _without_label(text: str, *, is_recap: bool) -> str:
-    """Drop a label that Teams made up, or one like "Flyer" in "Flyer: Make a flyer"."""
+def _without_label(text: str) -> str:
+    """Drop a label that the task repeats, as in "Flyer: Prepare a flyer"."""
     label, _, task = text.partition(": ")
-    if is_recap and task and not vocabulary.mentions("it|this|them|these", task):
+    # Teams makes up a label for each task, such as "Survey Launch".
+    is_recap = (
+        label.istitle() and label.replace(" ", "").isalpha() and task[:1].isupper()
+    )
+    if is_recap and keywords(label) & keywords(task):
         return task
-    is_task = starts_with_verb(task) or (label.istitle() and task[:1].isupper())
     words = set(name_words(label))
-    is_repeated = is_task and words and words <= set(name_words(task))
+    is_repeated = starts_with_verb(task) and words and words <= set(name_words(task))
     return task if is_repeated else text
 
 
