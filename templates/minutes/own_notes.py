@@ -36,7 +36,7 @@ def with_layout(text: str, meeting: Meeting) -> str:
         line = fold_aligned(html.unescape(lines[0]))
         if attendance and vocabulary.pattern(_ROLL).fullmatch(line):
             roll.append(lines[0].strip())
-        elif line.startswith(("|", "#", "-")) or not _words(line) <= known:
+        elif lines[0] and not _is_title(line, known):
             break
         del lines[0]
     if roll:
@@ -48,6 +48,12 @@ def with_layout(text: str, meeting: Meeting) -> str:
         lines = [*_with_headings(lines, agenda | OTHER_BUSINESS)]
     notes = re.sub(r" *\n{2,}", "\n\n", "\n".join(lines)).strip()
     return head + separator + notes if notes else head
+
+
+def _is_title(line: str, known: set[str]) -> bool:
+    """Whether a line only names or dates the meeting."""
+    is_named = vocabulary.mentions(r"notes|minutes|meeting|call|recap|\d+", line)
+    return is_named and _words(line) <= known and not line.startswith(("|", "#", "-"))
 
 
 def _title_words(head: str, meeting: Meeting) -> set[str]:

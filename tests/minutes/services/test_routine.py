@@ -488,3 +488,9 @@ def test_people_excused_after_the_list_are_not_present(group):
 @pytest.mark.parametrize("words", ["noted that it rains", "raised concerns"])
 def test_anyone_who_spoke_is_expected(group, words):
     assert group.preview(2, f"Piet {words}.").draft.expected.present
+
+
+def test_decision_beside_a_report_is_still_offered(group):
+    draft = group.preview(2, f"{NOTES}Room done, and they agreed to go early.").draft
+
+    assert [item.is_decision for item in draft.overlooked.values()] == [True]

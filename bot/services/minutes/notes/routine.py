@@ -96,9 +96,9 @@ def _without_reports(draft: NotesDraft) -> NotesDraft:
     ticked = [item for item in draft.to_review if item.selected]
 
     def is_settled(item: NotesItem) -> bool:
-        is_report = (
-            item.is_done or not (item.selected or item.owners)
-        ) and not item.numbers
+        if item.is_decision or item.numbers:
+            return False
+        is_report = item.is_done or not (item.selected or item.owners)
         return is_report and any(reports.finished_actions(item.text, ticked))
 
     return replace(draft, items=tuple(i for i in draft.items if not is_settled(i)))
