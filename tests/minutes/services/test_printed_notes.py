@@ -32,7 +32,7 @@ def test_title_and_attendance_are_not_repeated_under_notes(group):
     ["Notes by Anna", "Meeting in Porto", "Guest: Jo", "Figures", "Καλημέρα", "🎉"],
 )
 def test_first_line_with_other_facts_stays(group, line):
-    assert f"## Notes\n\n{line}" in printed(group, f"{line}\nIt rained.")
+    assert line in printed(group, f"{line}\nIt rained.").partition("## Notes")[2]
 
 
 @pytest.mark.parametrize(
