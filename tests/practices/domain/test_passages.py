@@ -352,3 +352,12 @@ def test_shaded_space_does_not_separate_a_run_in_heading():
     text = read_document("a.pdf", data.replace(b"/F <<", bold)).text
 
     assert text == "Results We did not observe any statistically significant increase."
+
+
+def test_sections_under_a_bare_results_heading_are_results():
+    results = block("Monitoring Results", 20, level=2), *part("Rural homes")
+    blocks = *part("Challenge"), *part("Solution"), *results, *part("Next steps")
+
+    passages = passages_to_choose(Document(blocks=blocks))
+
+    assert {p.text.split()[0] for p in passages if p.part == "evidence"} == {"Rural"}

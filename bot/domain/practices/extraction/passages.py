@@ -64,7 +64,7 @@ def passages_of(parts: TextParts) -> list[Passage]:
     pieces: list[Passage] = []
     has_styles = sum(section.is_marked for section in parts.sections) > 1
     headed = {section.topic for section in parts.sections if section.level}
-    for section in parts.sections:
+    for section in _with_nested_results(parts.sections):
         part = part_of_story(section.heading, section.topic)
         if part and not section.level and section.topic in headed:
             part = "other"  # a label within another section
@@ -103,6 +103,25 @@ def as_sections(passages: Iterable[Passage]) -> list[TextSection]:
             rebuilt = rebuilt if has_field else replace(rebuilt, heading="")
         sections.append(rebuilt)
     return sections
+
+
+def _with_nested_results(sections: Iterable[TextSection]) -> list[TextSection]:
+    """Put sections under a bare heading on results, as a PDF's have no levels."""
+    merged: list[TextSection] = []
+    is_open = False
+    for section in sections:
+        part = part_of_story(section.heading, section.topic)
+        if is_open and section.heading and section.body and not part:
+            above = merged[-1]
+            merged[-1] = replace(
+                above,
+                lines=[*above.lines, "", section.heading, "", *section.lines],
+                subheadings={*above.subheadings, section.heading},
+            )
+        else:
+            merged.append(section)
+            is_open = part == "evidence" and section.is_marked and not section.body
+    return merged
 
 
 def _pieces(section: TextSection, part: str, *, is_caption: bool) -> Iterator[Passage]:
