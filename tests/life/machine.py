@@ -17,10 +17,8 @@ from life.checks import (
     titles,
 )
 from life.group import NothingToDoError
-from life.rules import (
-    membership,
-)
-from life.weights import WEIGHTS
+from life.rules import membership
+from life.weights import all_weights
 
 _CHECKS = (
     errors.check,
@@ -60,7 +58,8 @@ class Life(RuleBasedStateMachine):
     def step(self, seed):
         # Hypothesis has no weights for rules, and would publish as often as it votes.
         self.group.random.seed(seed + bytes(self._counts.total()))
-        (function,) = self.group.random.choices([*WEIGHTS], WEIGHTS.values())
+        weights = all_weights()
+        (function,) = self.group.random.choices([*weights], weights.values())
         self._play(function, seed)
 
     def _play(self, function, seed):

@@ -12,6 +12,7 @@ from bot.services.group.unit_of_work import UnitOfWork
 from storage.actions import records as action_rows
 from templates.common.messages import button, paragraph
 
+from life.checks import controls
 from life.people import SlackPerson
 from life.rules import everyday, membership, practices
 from support.databases import stored
@@ -214,6 +215,19 @@ def test_select_menu_of_an_earlier_release_still_works(group, owner):
     owner.press("Done", owner.buttons_in([old]))
 
     assert group.bot.values("SELECT status FROM action_item") == ["done"]
+
+
+def test_former_member_keeps_a_notice_but_cannot_open_its_action(group, owner):
+    group.chair.type("/action cancel A-1 Too early")
+    group.chair.type("/action reopen A-1")
+    owner.type("/sig leave").press("Leave group")
+    controls.check_messages(group)
+
+    (view,) = owner.buttons_in([message(owner, "action_changed", 0)])
+    owner.press(view.label, [view])
+
+    assert "join" in owner.last.reply.lower()
+    assert "room" not in owner.last.reply
 
 
 def test_privacy_of_changes_after_the_reader_has_left(group, owner):

@@ -81,9 +81,14 @@ def check_promises(group, event):
 
 def _told_already(group, text):
     news = re.match(r".* has been \w+|", text)[0]
+    if not news:
+        return set()
+    wordings = [re.escape(news), re.escape(unescape(news).replace("*", ""))]
+    if accepted := re.fullmatch(r"\*(P-\d+).* accepted", news):
+        wordings.append(rf"of yours have been accepted.*\b{accepted[1]}\b")
+    told = re.compile("|".join(wordings), re.DOTALL)
     earlier = (o for o in group.history if o.kind in {"message", "email"})
-    plain = unescape(news).replace("*", "")
-    return {o.reader for o in earlier if news and (news in o.text or plain in o.text)}
+    return {o.reader for o in earlier if told.search(o.text)}
 
 
 def _promised(group, actor, text):

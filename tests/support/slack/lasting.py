@@ -38,6 +38,10 @@ def check_declared(kind, blocks):
     assert is_declared or not controls(blocks), f"Declare {kind} in LASTING"
 
 
+def _follows_members(message):
+    return "person" in (message.about or "").split()
+
+
 def check_current(db, workspace, now):
     """Compare the controls in Slack with those that each message would get now."""
     with db.read() as session:
@@ -54,7 +58,11 @@ def check_current(db, workspace, now):
             if len(parts) == 1:
                 check_declared(parts[0].kind, posted.blocks)
             continue
-        post = drawing.join([drawing.draw(db, part, now) for part in parts])
+        drawings = [drawing.draw(db, part, now) for part in parts]
+        # Losing access settles nothing: the reader keeps the message, and is refused.
+        if not (drawings[0].may_read or _follows_members(parts[0])):
+            continue
+        post = drawing.join(drawings)
         if drawing.checksum(post) != parts[0].shown:
             stale = controls(posted.blocks) - controls(post.content()["blocks"])
             is_replaced = "replaced by a later one" in post.text
