@@ -7,6 +7,7 @@ from typing import Any
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.files.file_positions import FilePosition, RawAnswer
 from bot.domain.group.mailboxes import LinkPurpose
+from bot.domain.group.models import DEFAULT_LICENCE
 from bot.domain.practices import (
     FOLLOW_UP_FIELDS,
     Practice,
@@ -37,7 +38,8 @@ _SUBMITTED = "Your practice has been submitted for approval."
 
 def page(request: LinkRequest) -> WebPage:
     """Complete a practice idea one question at a time, submit it and add lessons."""
-    if request["revision"].isdecimal():
+    licence = request["licence"] or DEFAULT_LICENCE
+    if request["revision"].isdecimal() and licence == request.caller.sig.licence:
         return _submit_practice(request)
     themes = request.run(practices.form_options).themes
     by_name = {q.name: q for q in offline_form_views.questions(themes)}

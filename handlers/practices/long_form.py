@@ -34,6 +34,7 @@ from templates.practices import buttons as practice_buttons
 from templates.practices import form, modals, notifications, short_form
 from templates.practices.fields import PracticeFormContext
 from templates.practices.form import PracticeFormValues, PracticeModalState
+from templates.practices.licences import check_licence
 
 # Slack requires a response to a modal submission within three seconds.
 _DOWNLOAD_SECONDS = 1
@@ -344,9 +345,16 @@ def _check_step_1(content: PracticeContent) -> dict[str, str]:
     }
 
 
+def require_current_licence(request: Request) -> None:
+    """Refuse consent that was given in a form with an earlier licence."""
+    validation.require_valid(check_licence(request.view, request.caller.sig.licence))
+
+
 def submit_last_step(request: Request) -> Post | View:
     """Submit a draft or save an edit, unless there is something to warn about."""
     state, answers = read_submission(request)
+    if answers.declared and answers.declared.may_publish:
+        require_current_licence(request)
     if state.practice_id:
         warnings = request.read(
             practices.edit_warnings,
@@ -425,7 +433,7 @@ def _new_consent(
     licence = request.caller.sig.licence
     if practice.may_be_published_under(licence) or practice.author_id != person.id:
         return None
-    if not short_form.shows_licence(request.view, licence):
+    if check_licence(request.view, licence):
         return None
     return answers.idea.declaration(person.display_name)
 

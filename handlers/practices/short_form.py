@@ -188,7 +188,8 @@ def _open_idea(request: Request, idea: Practice) -> None:
 def _allow_publication(request: Request) -> None:
     request, target = read_button(request)
     practice = request.read(practices.read, practice_id=target.practice_id)
-    is_changed = practice.revision != target.revision
+    licence = request.caller.sig.licence
+    is_changed = practice.revision != target.revision or licence != target.licence
     is_idea = practice.status is PracticeStatus.IDEA
     is_own = practice.author_id == request.caller.person.id
     if is_idea and is_own and (is_changed or missing_fields(practice.content)):
@@ -248,6 +249,8 @@ def _share(request: Request) -> Practice | View:
     """Share the form's content, warning first if it contains contact details."""
     state, answers = long_form_handlers.read_submission(request)
     idea = answers.idea or ShortFormAnswers()
+    if idea.may_print:
+        long_form_handlers.require_current_licence(request)
     needed = request.deps.reviews
     warnings = request.read(
         practices.idea_warnings,

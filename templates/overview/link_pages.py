@@ -319,7 +319,7 @@ def complete(follow_up: FollowUpQuestion) -> WebPage:
         content.title,
         [*filter(None, [content.summary]), *parts, declaration],
         {SEND: "Submit"},
-        hidden={"revision": follow_up.practice.revision},
+        hidden={"revision": follow_up.practice.revision, "licence": follow_up.licence},
     )
 
 

@@ -4,6 +4,7 @@ from dataclasses import dataclass
 
 from slack_sdk.models.blocks import ButtonElement
 
+from bot.domain.group.models import DEFAULT_LICENCE
 from bot.domain.practices import Practice
 from templates.common import messages
 from templates.common.button_values import ButtonValue, read_number
@@ -40,23 +41,26 @@ class PracticeTarget:
 
     The revision is the one the user saw. The group is needed in direct messages, where
     no channel identifies it. ``omits_author`` says that a name was left out of a draft,
-    which keeps no trace of it.
+    which keeps no trace of it. ``licence`` is the one that a press agrees to.
     """
 
     practice_id: int
     revision: int | None = None
     sig_id: int | None = None
     omits_author: bool = False
+    licence: str = DEFAULT_LICENCE
 
     def __str__(self) -> str:
         numbers = [self.practice_id, self.revision, self.sig_id]
         if self.omits_author:
             numbers.append(1)
-        return ":".join("" if number is None else str(number) for number in numbers)
+        value = ":".join("" if number is None else str(number) for number in numbers)
+        return value if self.licence == DEFAULT_LICENCE else f"{value}/{self.licence}"
 
 
 def read_target(value: str) -> PracticeTarget:
     """Decode a button value; older buttons hold only the practice's id."""
+    value, _, licence = value.partition("/")
     numbers = [read_number(part) if part else None for part in value.split(":")]
     fields = iter(numbers)
     practice_id = next(fields)
@@ -67,16 +71,20 @@ def read_target(value: str) -> PracticeTarget:
         revision=revision,
         sig_id=sig_id,
         omits_author=any(fields),
+        licence=licence or DEFAULT_LICENCE,
     )
 
 
-def value_of(practice: Practice, *, omits_author: bool = False) -> str:
+def value_of(
+    practice: Practice, *, omits_author: bool = False, licence: str = DEFAULT_LICENCE
+) -> str:
     """Encode the practice, its revision and its group as a button value."""
     target = PracticeTarget(
         practice_id=practice.id,
         revision=practice.revision,
         sig_id=practice.sig_id,
         omits_author=omits_author,
+        licence=licence,
     )
     return str(target)
 

@@ -145,7 +145,7 @@ def _permission(question: FollowUpQuestion, head: str, *more: ButtonElement) -> 
     practice = question.practice
     return paragraph(
         f"{head} {permission_text(practice, question.licence)}",
-        permission_button(practice),
+        permission_button(practice, question.licence),
         practice_buttons.read(practice),
         practice_buttons.edit(practice),
         *more,

@@ -16,6 +16,7 @@ from slack_sdk.models.views import View
 
 from bot.domain.common.rich_text import to_slack
 from bot.domain.common.text import shorten
+from bot.domain.group.models import DEFAULT_LICENCE
 from bot.domain.practices import LIMITS, Practice, PracticeContent, ShortFormAnswers
 from bot.domain.practices.content import LABELS, PLACE_LABEL, Visibility
 from bot.domain.practices.short_form import is_ready_to_print, missing_answers, place_of
@@ -154,7 +155,7 @@ def shared_as_idea(practice: Practice, licence: str) -> Post:
     )
     return paragraph(
         text,
-        permission_button(practice),
+        permission_button(practice, licence),
         practice_buttons.edit(practice),
     )
 
@@ -173,7 +174,9 @@ def permission_text(practice: Practice, licence: str) -> str:
     )
 
 
-def permission_button(practice: Practice) -> ButtonElement:
+def permission_button(
+    practice: Practice, licence: str = DEFAULT_LICENCE
+) -> ButtonElement:
     """Return the consent button, or one that opens the form if answers are missing."""
     if is_ready_to_print(practice.content):
         text = "Allow publication"
@@ -181,7 +184,8 @@ def permission_button(practice: Practice) -> ButtonElement:
     else:
         text = "Add missing details"
         action_id = practice_buttons.COMPLETE
-    return practice_buttons.button(text, action_id, practice, style="primary")
+    value = practice_buttons.value_of(practice, licence=licence)
+    return button(text, action_id, value, style="primary")
 
 
 def with_assumed_country(post: Post, practice: Practice) -> Post:
@@ -284,11 +288,6 @@ def _inputs(idea: ShortFormAnswers) -> list[InputBlock]:
         ),
         *_result_menu(idea),
     ]
-
-
-def shows_licence(view: Mapping[str, Any], licence: str) -> bool:
-    """Whether an open form names this licence; the group's may have changed since."""
-    return _licence_note(licence) in str(view["blocks"])
 
 
 def _licence_note(licence: str) -> str:

@@ -16,7 +16,9 @@ from bot.services.polls import commands as polls
 from bot.services.scheduling import creation
 from bot.services.waiting import settings as notification_settings
 from bot.web.middleware import PER_MINUTE
+from storage.common.statements import update_rows
 from storage.group.directory import directory
+from storage.tables import SigRow
 
 from support.clocks import tick
 from support.exchange.exchange_files import CORPUS
@@ -140,6 +142,24 @@ def test_practice_is_submitted_from_survey_link(subscribed, clock):
         subscribed.cluster.id,
     )
     assert practice.consent.publish
+
+
+def test_open_page_cannot_agree_to_a_later_licence(subscribed, clock):
+    subscribed.ask("remote care", "practices")
+    idea = {"title": "Calls", "what": "Nurses call patients", "result": "Fewer visits."}
+    visit(subscribed.link("call"), do="send", **idea)
+    clock.advance(days=4)
+    link = subscribed.link("practice")
+    page = visit(link)
+    with subscribed.deps.db.begin() as session:
+        update_rows(session, SigRow, {"licence": "CC0-1.0"}, id=1)
+
+    page = visit(link, do="send", **page.hidden)
+
+    assert "CC0 1.0" in page.text
+    assert subscribed.do(practices.find, number=1).consent is None
+    visit(link, do="send", **page.hidden)
+    assert subscribed.do(practices.find, number=1).consent.licence == "CC0-1.0"
 
 
 def test_no_emails_are_sent_before_confirmation(group):

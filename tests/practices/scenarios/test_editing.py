@@ -5,11 +5,9 @@ from functools import partial
 
 import pytest
 
-from storage.common.statements import update_rows
-from storage.tables import SigRow
 from templates.practices.short_form import MAY_PRINT
 
-from support.practices.scenarios_reviews import load_practice
+from support.practices.scenarios_reviews import change_licence, load_practice
 from support.slack.forms import (
     STEP_1,
     field_text,
@@ -246,11 +244,6 @@ def test_own_list_and_plain_words_lead_to_the_short_form(slack, convenor):
         member.press(message, label)
         assert slack.wait_until(lambda: member.view)["callback_id"] == "practice_idea"
         member.close_view()
-
-
-def change_licence(convenor):
-    with convenor.deps.db.begin() as session:
-        update_rows(session, SigRow, {"licence": "CC0-1.0"}, id=1)
 
 
 def reopen_under_new_licence(slack, convenor):

@@ -22,7 +22,7 @@ from templates.common.messages import with_blocks
 from templates.practices.form import PracticeModalState
 
 from support.groups import TEAM, assign_role
-from support.practices.scenarios_reviews import load_practice
+from support.practices.scenarios_reviews import change_licence, load_practice
 from support.slack.forms import (
     STEP_1,
     STEP_2,
@@ -620,3 +620,50 @@ def test_typing_reported_after_the_submission_is_no_draft(slack, convenor, membe
     )
 
     assert ANSWERS["what"] not in kept_text(convenor, member)
+
+
+def test_open_short_form_cannot_agree_to_a_later_licence(slack, convenor, member):
+    open_short_form(slack, member, channel=CHANNEL)
+    member.fill(COMPLETE)
+    change_licence(convenor)
+
+    assert "CC0 1.0" in member.submit().errors["publish"]
+
+    member.close_view()
+    open_short_form(slack, member, channel=CHANNEL)
+    assert restore(slack, member, "what") == ANSWERS["what"]
+    member.fill({"publish": "publish"})
+    assert member.submit().errors == {}
+    assert load_practice(convenor).consent.licence == "CC0-1.0"
+
+
+def test_open_long_form_cannot_agree_to_a_later_licence(slack, convenor, member):
+    open_form(slack, member, channel=CHANNEL)
+    member.fill(STEP_1)
+    assert member.submit().errors == {}
+    member.fill(STEP_2)
+    change_licence(convenor)
+
+    assert "CC0 1.0" in member.submit().errors["consent"]
+
+
+def test_button_opens_the_form_after_the_licence_has_changed(slack, convenor, member):
+    open_short_form(slack, member, channel=CHANNEL)
+    reply = share_idea(slack, member, title="Calls after discharge")
+    change_licence(convenor)
+
+    member.press(reply, "Allow publication")
+
+    assert "CC0 1.0" in str(slack.wait_until(lambda: member.view))
+    assert load_practice(convenor).consent is None
+
+
+def test_button_agrees_to_the_licence_that_it_came_with(slack, convenor, member):
+    change_licence(convenor)
+    open_short_form(slack, member, channel=CHANNEL)
+    reply = share_idea(slack, member, title="Calls after discharge")
+
+    member.press(reply, "Allow publication")
+
+    consent = slack.wait_until(lambda: load_practice(convenor).consent)
+    assert consent.licence == "CC0-1.0"

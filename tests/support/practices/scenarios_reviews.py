@@ -4,7 +4,9 @@ from bot.domain.common.clock import system_clock
 from bot.domain.common.permissions import Role
 from bot.domain.practices.reviews import Criterion
 from bot.domain.whitepaper.assembly import assemble
+from storage.common.statements import update_rows
 from storage.practices import records as practices
+from storage.tables import SigRow
 from storage.whitepaper import papers as whitepaper
 
 from support.groups import assign_role
@@ -62,3 +64,8 @@ def paper_content(convenor):
     with convenor.deps.db.read() as session:
         snapshot = whitepaper.snapshot(session, 1)
     return str(assemble(snapshot, as_of=system_clock().date()))
+
+
+def change_licence(convenor):
+    with convenor.deps.db.begin() as session:
+        update_rows(session, SigRow, {"licence": "CC0-1.0"}, id=1)
