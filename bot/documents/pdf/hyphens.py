@@ -57,6 +57,10 @@ class LineJoiner:
 
     def _with_ending(self, line: str, following: str) -> str:
         last_word = line.rpartition(" ")[2]
+        # Text recognition makes every final hyphen soft, even in "Baden-Württemberg".
+        is_new_word = line[-2:].islower() and following[:1].isupper()
+        if line.endswith(_SOFT_HYPHEN) and is_new_word:
+            line = f"{line[:-1]}-"
         if line.endswith(_SOFT_HYPHEN) or _is_broken_address(last_word, following):
             return line
         if self._is_suspended(last_word, following):

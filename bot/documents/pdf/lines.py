@@ -4,7 +4,7 @@ import re
 from bisect import bisect
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
-from itertools import groupby, pairwise, starmap
+from itertools import accumulate, groupby, pairwise, starmap, takewhile
 from statistics import median_high
 
 from pdfminer.layout import LAParams, LTChar, LTLayoutContainer, LTTextLine
@@ -43,7 +43,8 @@ _SMALLER = 0.85
 class Line:
     """A line of text, or a table row if it has ``cells``.
 
-    ``order`` is its position in the drawing order.
+    ``order`` is its position in the drawing order. Its first ``bold_length`` visible
+    characters are bold.
     """
 
     text: str
@@ -54,6 +55,14 @@ class Line:
     order: int
     cells: tuple[str, ...] = ()
     is_aside: bool = False
+    bold_length: int = 0
+
+    @property
+    def bold_prefix(self) -> str:
+        """The whole words in bold that it starts with."""
+        words = self.text.split()
+        ends = [*accumulate(map(len, words))]
+        return " ".join(words[: bisect(ends, self.bold_length)])
 
     def is_level_with(self, other: "Line") -> bool:
         """Whether both are on the same line of the page."""
@@ -121,12 +130,14 @@ def _line(characters: Sequence[LTChar], order: int) -> Line:
         if is_raised and character.size < _SMALLER * size:
             text = text.translate(_SUPERSCRIPTS)
         parts.append(text)
+    bold = [*takewhile(lambda c: _BOLD.search(str(c.fontname)), visible)]
     return Line(
         text=" ".join("".join(parts).translate(_LIGATURES).split()),
         box=_with_area(Box.around([Box(*character.bbox) for character in visible])),
         baseline=baseline,
         size=max(round(size * 2) / 2, 0.5),
-        is_bold=all(_BOLD.search(str(character.fontname)) for character in visible),
+        is_bold=len(bold) == len(visible),
+        bold_length=sum(len(c.get_text().translate(_LIGATURES)) for c in bold),
         order=order,
         is_aside=all(getattr(character, "is_aside", False) for character in visible),
     )
@@ -218,5 +229,6 @@ def _joined(left: Line, right: Line) -> Line:
         text=left.text + space + right.text,
         box=Box.around([left.box, right.box]),
         is_bold=left.is_bold and right.is_bold,
+        bold_length=left.bold_length + (right.bold_length if left.is_bold else 0),
         order=right.order,
     )

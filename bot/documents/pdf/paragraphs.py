@@ -42,7 +42,12 @@ def paragraphs(
             continue
         previous = None
         text = joiner.join([line.text for line in group])
-        block = TextBlock(text, size=first.size, is_aside=first.is_aside)
+        block = TextBlock(
+            text,
+            size=first.size,
+            is_aside=first.is_aside,
+            bold_prefix=first.bold_prefix,
+        )
         if bullet := BULLET.match(text):
             indents = [*_outer_indents(indents, first), first.box.left]
             yield replace(block, text=text[bullet.end() :], depth=len(indents))

@@ -4,6 +4,7 @@ import pytest
 
 from bot.documents import read_document
 from bot.documents.layout import Box, reading_order
+from bot.documents.pdf.hyphens import LineJoiner
 from bot.domain.common.files.content import ContentKind
 from bot.domain.common.files.documents import Document, TextBlock
 from bot.domain.imports.classification import classify_prose
@@ -49,6 +50,20 @@ def drawn(words, y):
 
 def pdf(*pages):
     return read_document("a.pdf", pdf_with(*map(str.encode, pages)))
+
+
+def pdf_with_bold(page):
+    bold = b"/B << /Subtype /Type1 /BaseFont /Helvetica-Bold >> /F <<"
+    return read_document("a.pdf", pdf_with(page.encode()).replace(b"/F <<", bold))
+
+
+def after_bold(*labels):
+    title = "BT /F 24 Tf 50 760 Td (Video calls for care homes) Tj ET "
+    lines = (
+        f"BT /B 11 Tf 50 {700 - 40 * at} Td ({label}) Tj /F 11 Tf ( {BODY}) Tj ET "
+        for at, label in enumerate(labels)
+    )
+    return pdf_with_bold(title + "".join(lines))
 
 
 def test_about_400_words_cover_the_story():
@@ -346,10 +361,8 @@ def test_sentence_about_organisations_is_not_a_list_of_names():
 def test_shaded_space_does_not_separate_a_run_in_heading():
     heading = "BT /B 11 Tf 50 700 Td (Results) Tj ET 90 696 2 14 re f "
     rest = "BT /F 11 Tf 92 700 Td (We did not observe any statistically) Tj ET "
-    data = pdf_with((heading + rest + drawn("significant increase.", 687)).encode())
-    bold = b"/B << /Subtype /Type1 /BaseFont /Helvetica-Bold >> /F <<"
 
-    text = read_document("a.pdf", data.replace(b"/F <<", bold)).text
+    text = pdf_with_bold(heading + rest + drawn("significant increase.", 687)).text
 
     assert text == "Results We did not observe any statistically significant increase."
 
@@ -361,3 +374,52 @@ def test_sections_under_a_bare_results_heading_are_results():
     passages = passages_to_choose(Document(blocks=blocks))
 
     assert {p.text.split()[0] for p in passages if p.part == "evidence"} == {"Rural"}
+
+
+def test_bold_words_that_open_paragraphs_are_headings():
+    content = extract_body(after_bold("Background", "Night Shift", "Results")).content
+
+    assert content.problem == content.evidence == BODY
+    assert content.description == f"**Night Shift**\n\n{BODY}"
+
+
+def test_bold_words_are_no_headings_without_known_ones_beside_them():
+    content = extract_body(after_bold("Saaremaa", "Harz", "Results")).content
+
+    assert f"Harz {BODY}" in content.description
+
+
+def test_section_before_the_methods_is_ticked():
+    headings = "Background", "Night shift", "Evaluation methods", "Results"
+    blocks = tuple(each for heading in headings for each in part(heading))
+
+    assert "Night shift has" in suggested(Document(blocks=blocks)).content.description
+
+
+def test_outcome_is_ticked_with_its_cause():
+    outcome = block(f"As a result, admissions have fallen. {BODY} {BODY} {BODY} {BODY}")
+    cause = block("Help now comes sooner." + f" {BODY}" * 6)
+
+    content = suggested(Document(blocks=(*story().blocks[:-4], cause, outcome))).content
+
+    assert "Help now comes sooner" in content.description
+
+
+def test_mark_of_an_omitted_footnote_goes_with_its_space():
+    note = block(f"¹ {BODY} {BODY}", is_aside=True)
+
+    content = suggested(story(block(f"Few had heard of it; ¹ {BODY}"), note)).content
+
+    assert f"of it; {BODY}" in content.description
+
+
+@pytest.mark.parametrize(
+    ("lines", "text"),
+    [
+        (["in Baden\xad", "Württemberg"], "in Baden-Württemberg"),
+        (["in Würt\xad", "temberg"], "in Württemberg"),
+        (["IN WÜRT\xad", "TEMBERG"], "IN WÜRTTEMBERG"),
+    ],
+)
+def test_soft_hyphen_stays_only_between_two_names(lines, text):
+    assert LineJoiner(lines).join(lines) == text

@@ -23,6 +23,7 @@ class TextBlock:
     follows the block that cites it. An empty block separates two tables. A row's text
     is one line; ``cell_texts`` keeps its cells' paragraphs and lists, if known. An
     aside stands apart from the running text, like a page tab or the label of a diagram.
+    ``bold_prefix`` is the bold text that a PDF's paragraph starts with.
     """
 
     text: str
@@ -34,6 +35,7 @@ class TextBlock:
     is_note: bool = False
     cell_texts: tuple[str, ...] = field(default=(), compare=False)
     is_aside: bool = False
+    bold_prefix: str = field(default="", compare=False)
 
     @property
     def cells(self) -> tuple[str, ...]:

@@ -85,15 +85,30 @@ def with_subheadings(blocks: Sequence[TextBlock]) -> list[TextBlock]:
 
 def with_run_in_headings(blocks: Sequence[TextBlock]) -> list[TextBlock]:
     """Split "Results. It worked." into a heading and its text, if that is the style."""
+    labels = [*map(_run_in_heading, blocks)]
+    if sum(bool(label and topic_of(label)) for label in labels) <= 1:
+        return [*blocks]
     divided = []
-    for block in blocks:
-        label, _, text = block.text.partition(". ")
-        is_label = text and len(label.split()) <= _LABEL_WORDS and topic_of(label)
-        if is_label and not (block.level or block.depth or block.is_row):
+    for label, block in zip(labels, blocks, strict=True):
+        if label:
+            text = block.text.removeprefix(label).removeprefix(".").lstrip()
             divided += [replace(block, text=label, level=2), replace(block, text=text)]
         else:
             divided.append(block)
-    return divided if len(divided) > len(blocks) + 1 else [*blocks]
+    return divided
+
+
+def _run_in_heading(block: TextBlock) -> str:
+    """Return the known label, or the few bold words, before a paragraph's sentences."""
+    if block.level or block.depth or block.is_row:
+        return ""
+    label, _, text = block.text.partition(". ")
+    if text and len(label.split()) <= _LABEL_WORDS and topic_of(label):
+        return label
+    label = block.bold_prefix
+    text = block.text.removeprefix(label).lstrip()
+    is_label = label[-1:].isalpha() and len(label.split()) <= _PHRASE_WORDS
+    return label if is_label and text[:1].isupper() and not block.is_bold else ""
 
 
 def split_markup(source: str, *, quotes: bool) -> tuple[str, list[list[str]]]:

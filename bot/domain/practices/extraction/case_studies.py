@@ -26,7 +26,7 @@ _MAX_PASSAGES = 200
 _RAISED = "[⁰¹²³⁴⁵⁶⁷⁸⁹]+"
 _FOOTNOTE = re.compile(rf"(?m)^{_RAISED}")
 # After a digit or a short word, it may be a power, as in 10³ and km².
-_FOOTNOTE_MARK = re.compile(rf"(?:(?<=[.,;:!?”])|(?<=[a-z]{{4}})){_RAISED}")
+_FOOTNOTE_MARK = re.compile(rf"(?:(?<=[.,;:!?”]) ?|(?<=[a-z]{{4}}))({_RAISED})")
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,7 +85,7 @@ def _footnotes(passages: Sequence[Passage]) -> set[str]:
 
 
 def _without_marks(passage: Passage, marks: Collection[str]) -> Passage:
-    text = _FOOTNOTE_MARK.sub(lambda m: "" if m[0] in marks else m[0], passage.text)
+    text = _FOOTNOTE_MARK.sub(lambda m: "" if m[1] in marks else m[0], passage.text)
     return replace(passage, text=text)
 
 

@@ -47,7 +47,13 @@ def suggest_passages(passages: Sequence[Passage]) -> set[int]:
     results = [at for at in about("evidence") if prose[at].words < _TARGET_WORDS / 2]
     results = _quotable(prose, results) or _likely_results(prose, about("", "what"))
     chosen.update(_opening(results, prose, _RESULT_WORDS))
+    # "As a result" makes no sense without the passage before it.
+    causes = {at - 1 for at in chosen if _OUTCOME.match(prose[at].text)}
+    chosen.update(causes & prose.keys())
     named = _section_openings_first(prose, about("what"))
+    if named and "method" in prose[named[0]].heading.lower():
+        # A study says what was done before it says how that was measured.
+        named = [at for at in later[:1] if at < named[0]] + named
     approach = [at for at in named or later or unnamed if at not in chosen]
     room = _TARGET_WORDS - sum(prose[at].words for at in chosen)
     return chosen.union(_opening(approach, prose, max(room, _APPROACH_WORDS)))
