@@ -18,9 +18,9 @@ _MAX_LINES = 50
 _APPROVED = "approved|adopted|accepted|confirmed|agreed|ok"
 _WHICH_MINUTES = re.compile(rf"(?i)\b(?:M-\d+|{'|'.join(calendar.month_name[1:])})\b")
 _IN_DOUBT = (
-    rf"{vocabulary.RESERVATION}|not|\w+n['\u2019]t"
+    rf"{vocabulary.RESERVATION}|{vocabulary.HEDGE}|not|\w+n['\u2019]t"
     "|no(?! (?:comment|change|amend|longer))"
-    "|nobody|none|never|nothing|be|when|once|until|whether|should|would|could|might"
+    "|nobody|none|never|nothing|be|when|once|until|whether|should|would|could"
     "|will|must|in part|half|some|first|almost|nearly|asked|hopes?|thinks?"
     f"|gets?|wants?|needs?|{vocabulary.DEADLINE}"
 )

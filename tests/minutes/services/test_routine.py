@@ -433,6 +433,7 @@ def test_short_report_must_name_what_the_task_produces(group):
         "Guide done, in part.": False,
         "Port done.": False,
         "The Danish guide is done.": False,
+        "Piet probably has finished the translation.": False,
     }
     for text, is_done in cases.items():
         draft = group.preview(3, NOTES + text).draft

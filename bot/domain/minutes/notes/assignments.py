@@ -23,7 +23,7 @@ _TO_ACTION = re.compile(
 _SUBJECT_INITIAL = re.compile(r"\b(?!Th[ie]|It )([A-Z])[a-z]+ (?:will|would|to|agreed)")
 _DEADLINE = "by|before|until|till|deadline|due"
 _DATE_IN_BRACKETS = re.compile(r"\(\d[^()]{1,20}\)\W*$")
-_HEDGE = "can|could|would|should|may(?= [a-z])|might|maybe|perhaps|probably|not"
+_HEDGE = f"{vocabulary.HEDGE}|can|could|would|should|may(?= [a-z])|not"
 _NO_TASK = "is|are|was|were|said|says|told|thinks"
 _MAX_SENTENCES = 30
 # "Jo offered to help" and "Jo will look into this" need the sentence before them.

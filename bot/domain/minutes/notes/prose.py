@@ -39,7 +39,7 @@ _IMPERSONAL = (
 _AGREED_OPINION = rf" (?:that )?(?:this|it) (?:(?:is|would be) )?{vocabulary.OPINION}\b"
 _ASSIGNS = re.compile(r" (?:to|will) (?!(?:the|an?|all|be(?! \w+ing)|have been) )[a-z]")
 _AFTER_TOPIC = re.compile(r"^|[:;,] (?:so |and )?| (?:[-\u2013\u2014→]|[-=]+>) ")
-_NOT_FIRM = "if|unless|whether|maybe|perhaps|probably|possibly|potentially|hopefully"
+_NOT_FIRM = f"{vocabulary.HEDGE}|if|unless|whether"
 NEXT_DATE = (
     r"meet (?:again|next|on)|reconvene|(?:^|(?<=: ))(?:the )?next (?:meeting|mtg)"
 )

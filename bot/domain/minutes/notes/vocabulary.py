@@ -254,6 +254,7 @@ CANCELLED = _any("""cancell?ed, dropped, withdrawn, superseded, abandoned, obsol
     (?:no longer|not) (?:needed|required|relevant|necessary), annulee?, abandonnee?,
     sans objet, entfallt, gestrichen, hinfallig, verval(?:t|len), geannuleerd,
     komt te vervallen, geschrapt, (?:cancel|anul)ad[oa], sin efecto""")
+HEDGE = _any("maybe, perhaps, probably, possibly, potentially, hopefully, might")
 RESERVATION = _any(r"""but, except\w*, apart from, however, only, part(?:ly|ial\w*),
     still, yet, outstanding, remain\w*, pending, awaiting, subject to, if, mais, sauf,
     partie, partiel\w*, reste, aber, teilweise, zum teil, bis auf, au(?:ss|ß)er, noch,

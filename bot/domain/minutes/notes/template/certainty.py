@@ -10,9 +10,9 @@ from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.actions import ActionReader
 from bot.domain.minutes.notes.models import ProposedAction
 from bot.domain.minutes.notes.phrases import set_of
-from bot.domain.minutes.notes.vocabulary import mentions, pattern
+from bot.domain.minutes.notes.vocabulary import HEDGE, mentions, pattern
 
-_HEDGE = r"tb[acd]|maybe|perhaps|probably|possibly|might|i think|unclear|not sure"
+_UNSURE = f"{HEDGE}|tb[acd]|i think|unclear|not sure"
 # One word is enough for a doubt; `vote_words.py` needs a phrase to overrule a vote.
 PUT_OFF = r"deferred|postponed|skipped|pending|still open"
 # An outcome has a subject. These words are only about the meeting and its timing.
@@ -51,7 +51,7 @@ _DEADLINE = r"\b(?:by|before|until|till?|due|bis) \d"
 def is_outcome(text: str) -> bool:
     """Whether a line states something, rather than a doubt or "none"."""
     is_void = pattern(_NO_OUTCOME).fullmatch(fold_aligned(text).rstrip(".!"))
-    return not (is_void or mentions(_HEDGE, text))
+    return not (is_void or mentions(_UNSURE, text))
 
 
 def is_settled(decision: str) -> bool:
