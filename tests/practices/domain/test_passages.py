@@ -423,3 +423,33 @@ def test_mark_of_an_omitted_footnote_goes_with_its_space():
 )
 def test_soft_hyphen_stays_only_between_two_names(lines, text):
     assert LineJoiner(lines).join(lines) == text
+
+
+def test_list_of_findings_is_ticked_with_its_introduction():
+    method = block("We compared six years of calls." + f" {BODY}" * 7)
+    findings = [block(f"Admissions fell by {n}% in a year.", depth=1) for n in (8, 9)]
+    analysis = block("Night calls", 14, level=2), method, *findings
+    document = Document(blocks=(*story().blocks[:-5], *analysis))
+
+    assert "We compared six" in suggested(document).content.description
+
+
+def test_research_question_is_the_challenge():
+    assert part_of_story("Research question: why do calls fail?", "") == "problem"
+
+
+def test_address_of_a_link_is_printed_only_in_the_references():
+    url = "https://example.org/night"
+
+    content = suggested(story(block(f"We used [a rota]({url}). {BODY}"))).content
+
+    assert "We used a rota. " in content.description
+    assert content.links == (url,)
+
+
+def test_results_under_subheadings_are_not_cut_to_the_first():
+    results = block("Monitoring Results", 20, level=2), block("Towns", 14, level=2)
+    first = block("Admissions fell by 28% in the first year.")
+    blocks = *story().blocks[:-5], *results, first, *part("Rural homes")
+
+    assert "Rural homes has" in suggested(Document(blocks=blocks)).content.description

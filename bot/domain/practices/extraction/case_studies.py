@@ -77,7 +77,16 @@ def extract_chosen(document: Document, indexes: Collection[int]) -> Extraction:
         raise InvalidInputError({CHECKLIST: "Please tick at least one passage."})
     labelled = [section for section in parts.sections if section.topic == "link"]
     parts = replace(parts, links=facts.links(labelled + sections))
+    sections = [_without_addresses(section, parts.links) for section in sections]
     return Extraction(practice_of(parts, sections), parts.credit_lines, omitted=omitted)
+
+
+def _without_addresses(section: TextSection, links: Sequence[str]) -> TextSection:
+    """Remove the addresses in brackets that the paper lists as references anyway."""
+    lines = section.lines
+    for link in links:
+        lines = [line.replace(f" ({link})", "") for line in lines]
+    return replace(section, lines=lines)
 
 
 def _footnotes(passages: Sequence[Passage]) -> set[str]:

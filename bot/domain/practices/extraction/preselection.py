@@ -5,6 +5,7 @@ from collections.abc import Sequence
 
 from bot.domain.common.sentences import split
 from bot.domain.practices.extraction import sentences
+from bot.domain.practices.extraction.outline import is_item
 from bot.domain.practices.extraction.passages import Passage
 from bot.domain.practices.validation import LIMITS
 
@@ -47,9 +48,7 @@ def suggest_passages(passages: Sequence[Passage]) -> set[int]:
     results = [at for at in about("evidence") if prose[at].words < _TARGET_WORDS / 2]
     results = _quotable(prose, results) or _likely_results(prose, about("", "what"))
     chosen.update(_opening(results, prose, _RESULT_WORDS))
-    # "As a result" makes no sense without the passage before it.
-    causes = {at - 1 for at in chosen if _OUTCOME.match(prose[at].text)}
-    chosen.update(causes & prose.keys())
+    chosen |= {at - 1 for at in chosen if _depends_on(prose[at], prose.get(at - 1))}
     named = _section_openings_first(prose, about("what"))
     if named and "method" in prose[named[0]].heading.lower():
         # A study says what was done before it says how that was measured.
@@ -57,6 +56,13 @@ def suggest_passages(passages: Sequence[Passage]) -> set[int]:
     approach = [at for at in named or later or unnamed if at not in chosen]
     room = _TARGET_WORDS - sum(prose[at].words for at in chosen)
     return chosen.union(_opening(approach, prose, max(room, _APPROACH_WORDS)))
+
+
+def _depends_on(passage: Passage, previous: Passage | None) -> bool:
+    """Whether a list or an outcome needs the passage before it to make sense."""
+    if previous is None or previous.heading != passage.heading:
+        return False
+    return is_item(passage.text) or bool(_OUTCOME.match(passage.text))
 
 
 def _section_openings_first(prose: dict[int, Passage], indexes: list[int]) -> list[int]:
@@ -76,7 +82,8 @@ def _quotable(prose: dict[int, Passage], results: list[int]) -> list[int]:
     """Prefer an opening result with a figure that fits the box, or a stated outcome."""
     for at in results[:2]:
         text = prose[at].text
-        if len(text) <= LIMITS["evidence"] and sentences.has_figure(text):
+        fits = len(text) <= LIMITS["evidence"] and not prose[at].subheading
+        if fits and sentences.has_figure(text):
             return [at]
     return [at for at in results if _OUTCOME.match(prose[at].text)][:1] or results
 

@@ -200,7 +200,7 @@ _HINTS = {
     "plan": re.compile(r"\b(?:future|next|ahead)\b"),
     "transfer": re.compile(r"\b(?:lessons?|advice|retrospective|feedback)\b"),
     "evidence": re.compile(r"^after |\b(?:result|benefit|outcome|impact|saving)s?\b"),
-    "problem": re.compile(r"^before |\b(?:challenge|problem)s?\b"),
+    "problem": re.compile(r"^before |\b(?:challenge|problem)s?\b|\bquestion$"),
     "what": re.compile(r"^during |\b(?:solution|approach|methods?|(?:we|you) do)\b"),
 }
 _MAX_HEADING_LENGTH = 70
