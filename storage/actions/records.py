@@ -1,5 +1,6 @@
 """Storage for action items, their owners, links and carry-overs."""
 
+from collections import Counter
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace
 from datetime import datetime
@@ -262,6 +263,17 @@ def carry(
 def uncarry(session: Session, meeting_id: int, **where: Any) -> None:
     """Delete a meeting's carry-over records."""
     delete_rows(session, ActionCarryRow, meeting_id=meeting_id, **where)
+
+
+def carry_counts(session: Session, sig_id: int, until: datetime) -> Counter[int]:
+    """Count, by action id, the meetings up to a time that left the action open."""
+    query = (
+        select(ActionCarryRow.action_id)
+        .join(MeetingRow, col(MeetingRow.id) == ActionCarryRow.meeting_id)
+        .where(MeetingRow.sig_id == sig_id, MeetingRow.starts_at <= until)
+        .where(col(ActionCarryRow.read_out).is_(False))
+    )
+    return Counter(session.exec(query))
 
 
 def carried_ids(session: Session, meeting_id: int) -> frozenset[int]:

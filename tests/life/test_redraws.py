@@ -14,7 +14,7 @@ from templates.common.messages import button, paragraph
 
 from life.checks import controls
 from life.people import SlackPerson
-from life.rules import everyday, membership, practices
+from life.rules import everyday, membership, paper, practices
 from support.databases import stored
 from support.slack.lasting import check_declared, redrawn
 
@@ -433,3 +433,27 @@ def test_card_of_minutes_gives_way_to_a_later_version(group):
     chair.type("/meeting minutes M-1\nDecision: Buy a van\nWe talked.").press("Save.*")
 
     assert "version 2" in message(chair, "reply").text
+
+
+def test_request_for_a_new_owner_ends_when_the_owner_rejoins(group, owner):
+    owner.type("/sig leave").press("Leave group")
+    assert labels(group.chair, "actions_to_assign")
+
+    owner.type("/practice mine").submit()
+
+    assert "new owner" not in message(group.chair, "actions_to_assign").text
+
+
+@pytest.mark.slow
+def test_question_about_a_version_is_settled_for_the_other_editor(group, owner):
+    practices.share(owner)
+    group.chair.type("/practice accept P-1")
+    paper.draft(group)
+    paper.send_edited_draft(group, owner, "word").press("whitepaper_import_send")
+    press(group.chair, "paper_suggestions", "Apply suggestions")
+    paper.send_edited_draft(group, owner, "word").press("whitepaper_import_send")
+
+    press(group.chair, "paper_suggestions", "It's a new version")
+
+    assert labels(group.chair, "paper_suggestions")
+    assert not labels(group.someone("editor"), "paper_suggestions")

@@ -235,3 +235,17 @@ def test_alert_offers_to_settle_all_copies(group):
     assert len(saved.view.numbers) > 1
     value = ":".join(map(str, (group.sig.id, *saved.view.numbers)))
     assert {button.value for button in buttons} == {value}
+
+
+def test_alert_keeps_its_own_actions_after_a_later_meeting(group):
+    group.add()
+    hold(group, 1)
+    group.add("Added later")
+    hold(group, 2)
+    hold(group, 3)
+
+    first = group.messages(CARRIED)[0]
+    shown = str(RENDERERS[CARRIED](group.database, first).content())
+
+    assert "A-1" in shown
+    assert "A-2" not in shown

@@ -11,6 +11,7 @@ from templates.whitepaper.paper_import import messages as import_views
 from templates.whitepaper.paper_import.buttons import ImportTarget
 from templates.whitepaper.paper_import.previews import plain_text
 
+from support.databases import stored
 from support.paper.edited_group import next_draft, open_group, without_part
 
 pytestmark = pytest.mark.extended
@@ -199,3 +200,16 @@ def test_undo_removes_a_chapter_that_came_back_unless_it_was_edited(
 
     assert ("{#sec-foreword}" in draft(paper)) is is_edited
     assert bool(undone.left) is is_edited
+
+
+def test_request_about_an_earlier_title_is_redrawn(paper, text):
+    database = paper.group.database
+    editor = paper.group.add(Role.EDITOR, "UTWO")
+    paper.import_draft(text.replace(TITLE, f"{TITLE} 2030"), editor)
+    request = stored.messages(database, "paper_suggestions")[0]
+    about = {"about": f"paper_import:{request.object_id}"}
+    stored.update(database, "outbox", about, id=request.id)
+
+    paper.import_draft(text.replace(TITLE, f"{TITLE} 2040"), editor)
+
+    assert stored.column(database, "outbox.redraw_at", id=request.id)[0]

@@ -202,6 +202,7 @@ def compare_with(
         edition_rows.update_import(session, stored, state=ImportState.DISCARDED)
         new = replace(new, id=edition_rows.add_import(session, sig.id, new))
         work = UserUnitOfWork.for_caller(caller, session, clock())
+        work.redraw("paper_import", import_id)
         if new.person_id != work.actor_id:  # it takes the file's place in the inbox
             work.audit("suggested", "paper_import", new.id)
         return _preview_for(work, new, plan)

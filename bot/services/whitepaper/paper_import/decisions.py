@@ -37,6 +37,7 @@ def update_outline_request(
             if plan and request.preview == plan_hash(plan):
                 return
             edition_rows.update_import(session, request, state=ImportState.DISCARDED)
+            work.redraw("paper_import", request.id)
     if plan:
         _ask_leaders(work, imported, plan)
 
