@@ -56,7 +56,7 @@ _OFFER = Lasting(
     is_list=True,
     is_public=True,
 )
-_POLL = Lasting(subjects.poll, needs=Permission.READ_GROUP)
+_POLL = Lasting(subjects.poll, also=_MEMBERS, needs=Permission.READ_GROUP)
 _SURVEY = Lasting(subjects.survey, needs=Permission.READ_GROUP)
 _ROUND = Lasting(subjects.recommendation, needs=Permission.READ_GROUP)
 _COMMENTS = Lasting(
@@ -167,13 +167,13 @@ LASTING: Mapping[MessageKind, Lasting] = {
     MessageKind.ACTIONS_TO_ASSIGN: replace(_ACTIONS, also=("action", *_MEMBERS)),
     MessageKind.ACTION_DIGEST: Lasting(
         subjects.digest,
-        also=("practice", "review"),
+        also=("meeting", "practice", "review"),
         outcome="This digest has been replaced by a later one.",
         is_list=True,
     ),
     MessageKind.DECISION_RECORDED: Lasting(subjects.decision),
     MessageKind.POLL_OPENED: _POLL,
-    MessageKind.POLL_REMINDER: replace(_POLL, also=_MEMBERS),
+    MessageKind.POLL_REMINDER: _POLL,
     MessageKind.POLL_RESULT: _POLL,
     MessageKind.POLL_ZONE: _POLL,
     MessageKind.CALL_OPENED: _SURVEY,
@@ -197,6 +197,7 @@ LASTING: Mapping[MessageKind, Lasting] = {
     ),
     MessageKind.PURPOSE_SUGGESTED: Lasting(
         by_id("section_conflict"),
+        also=("paper_import",),
         needs=Permission.READ_WHITEPAPER,
         outcome="The wording of the group's purpose has been decided.",
     ),

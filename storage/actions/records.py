@@ -6,11 +6,12 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
-from sqlmodel import Session, col, select
+from sqlmodel import Session, col, func, select
 
 from bot.domain.actions import ActionItem, ActionStatus
 from bot.domain.common.errors import ErrorMessage, InvalidInputError
 from bot.domain.common.references import RecordKind
+from bot.domain.meetings import Meeting
 from storage.common import audit
 from storage.common.mapping import record_of, values_of
 from storage.common.queries import (
@@ -265,15 +266,20 @@ def uncarry(session: Session, meeting_id: int, **where: Any) -> None:
     delete_rows(session, ActionCarryRow, meeting_id=meeting_id, **where)
 
 
-def carry_counts(session: Session, sig_id: int, until: datetime) -> Counter[int]:
-    """Count, by action id, the meetings up to a time that left the action open."""
+def carry_counts(session: Session, sig_id: int, meeting: Meeting) -> Counter[int]:
+    """Count, by action id, the meetings up to this one that left the action open."""
+    held_at = func.coalesce(MeetingRow.began_at, MeetingRow.starts_at)
     query = (
-        select(ActionCarryRow.action_id)
+        select(ActionCarryRow.action_id, held_at, MeetingRow.id)
         .join(MeetingRow, col(MeetingRow.id) == ActionCarryRow.meeting_id)
-        .where(MeetingRow.sig_id == sig_id, MeetingRow.starts_at <= until)
-        .where(col(ActionCarryRow.read_out).is_(False))
+        .where(MeetingRow.sig_id == sig_id, col(ActionCarryRow.read_out).is_(False))
     )
-    return Counter(session.exec(query))
+    last = (meeting.began_at or meeting.starts_at, meeting.id)
+    return Counter(
+        action_id
+        for action_id, moment, meeting_id in session.exec(query)
+        if (moment, meeting_id) <= last
+    )
 
 
 def carried_ids(session: Session, meeting_id: int) -> frozenset[int]:

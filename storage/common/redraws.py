@@ -18,7 +18,7 @@ from storage.common.conditions import After, Not
 from storage.common.outbox import MESSAGES, enqueue
 from storage.common.queries import ONE, column, columns
 from storage.common.statements import delete_rows, update_rows
-from storage.tables import AuditEventRow, OutboxRow
+from storage.tables import AuditEventRow, OutboxRow, PersonRow
 
 # These log no single record, and nothing can be updated in an archived channel.
 _AFFECT_ALL = {
@@ -27,6 +27,8 @@ _AFFECT_ALL = {
     ("sig", "redacted a name"),
     ("person", "erased"),
 }
+# What someone is asked to do depends on their role and cluster.
+_AFFECT_READER = {"added", "changed_role", "declined", "joined", "put_back", "returned"}
 
 
 def has_new_events(session: Session) -> bool:
@@ -45,6 +47,9 @@ def mark_changed(session: Session, now: datetime) -> None:
         changed.setdefault(sig_id, set()).update((kind, record_tag(kind, record_id)))
         if (kind, verb) in _AFFECT_ALL:
             mark(session, now, sig_id=sig_id, shown=Not(None))
+        elif kind == "person" and verb in _AFFECT_READER:
+            user_ids = column(session, PersonRow.user_id, id=record_id)
+            mark(session, now, sig_id=sig_id, recipient=user_ids, shown=Not(None))
     for sig_id, tags in changed.items():
         mark_about(session, sig_id, tags, now)
         mark_about(session, None, tags, now)  # a greeting precedes its group

@@ -457,3 +457,21 @@ def test_question_about_a_version_is_settled_for_the_other_editor(group, owner):
 
     assert labels(group.chair, "paper_suggestions")
     assert not labels(group.someone("editor"), "paper_suggestions")
+
+
+def test_former_chair_is_no_longer_asked_to_approve(group, owner):
+    chair = group.chair
+    practices.share(owner)
+    assert "Accept" in labels(chair, "practices_to_accept")
+
+    chair.type("/sig handover").submit(person=owner.account, role="observer")
+
+    assert not labels(chair, "practices_to_accept")
+
+
+def test_digest_follows_a_meeting_that_is_scheduled_later(group, owner):
+    everyday.pass_days(group, 7)
+
+    group.chair.type("/meeting schedule tomorrow at 15:00").submit()
+
+    assert "Attending" in labels(owner, "action_digest")

@@ -217,7 +217,7 @@ def load_escalation(
 ) -> EscalatedActions | None:
     """Return the open actions that a meeting carried over for the second time."""
     ids = action_rows.carried_ids(work.session, meeting.id)
-    counts = action_rows.carry_counts(work.session, work.sig.id, meeting.starts_at)
+    counts = action_rows.carry_counts(work.session, work.sig.id, meeting)
     escalated = action_common.views_where(
         work, lambda item: item.id in ids and counts[item.id] == ESCALATE_AFTER
     )

@@ -142,6 +142,7 @@ def remind_author(work: UserUnitOfWork, *, practice_id: int) -> Practice:
             "I only ask an author once a week."
         )
     work.notify_user(author, MessageKind.PRACTICE_PERMISSION, practice.id, key=key)
+    work.redraw("practice", practice.id)  # this replaces the automatic request
     return practice
 
 
