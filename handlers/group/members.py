@@ -261,5 +261,8 @@ def _run_practice_command(request: Request, text: str) -> None:
 
 def _account(state: MemberModalState) -> SlackAccount:
     return SlackAccount(
-        user_id=str(state.user), team_id=str(state.team), zone=state.zone
+        user_id=str(state.user),
+        team_id=str(state.team),
+        zone=state.zone,
+        is_slack_guest=True,  # until Slack says otherwise, or a guest would lose access
     )

@@ -9,9 +9,10 @@ from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import Permission
 from bot.domain.whitepaper.paper_import.conflicts import PaperImport
 from bot.domain.whitepaper.paper_import.manuscripts import Manuscript
+from bot.domain.whitepaper.paper_import.record_fields import PRACTICE, RecordKey
 from bot.domain.whitepaper.paper_import.reimport import GeneratedEdit
 from bot.domain.whitepaper.paper_import.tracking import KnownNames
-from bot.domain.whitepaper.states import ImportState
+from bot.domain.whitepaper.states import ImportState, MergeOutcome
 from bot.paper_import.check import NO_CUSTOM_TEMPLATES, CustomTemplates
 from bot.services.group import owners
 from bot.services.group.callers import Caller, require_permission
@@ -22,6 +23,7 @@ from bot.services.group.unit_of_work import (
     message_loader,
     query,
 )
+from bot.services.practices.queries import may_read
 from bot.services.whitepaper.paper_import import commands as paper_imports
 from bot.services.whitepaper.paper_import.authors import with_authors
 from bot.services.whitepaper.paper_import.commands import PaperImportPreview
@@ -29,6 +31,7 @@ from bot.services.whitepaper.paper_import.outline import for_editor
 from bot.services.whitepaper.paper_import.plans import plan_stored
 from storage.common.database import Database
 from storage.group import members as member_rows
+from storage.practices import records as practice_rows
 from storage.whitepaper import editions as edition_rows
 
 
@@ -62,7 +65,7 @@ def preview_suggestions(
     require_permission(clock, caller, Permission.COMMENT_WHITEPAPER)
     if Manuscript.from_json(data):
         require_permission(clock, caller, Permission.IMPORT_WHITEPAPER)
-    return paper_imports.preview_import_as(
+    preview = paper_imports.preview_import_as(
         db,
         caller.sig,
         file_name=file_name,
@@ -72,12 +75,32 @@ def preview_suggestions(
         clock=clock,
         custom=custom,
     )
+    with db.read() as session:
+        _require_readable(UserUnitOfWork.for_caller(caller, session, clock()), preview)
+    return preview
+
+
+def _require_readable(work: UserUnitOfWork, preview: PaperImportPreview) -> None:
+    """Refuse a preview that would show later wording that the caller may not read."""
+    for record in preview.plan.records:
+        key = RecordKey.parse(record.anchor)
+        is_as_printed = all(each.fate is MergeOutcome.CHANGED for each in record.fields)
+        if not key or key.kind != PRACTICE or is_as_printed:
+            continue
+        practice = practice_rows.get(work.session, work.sig.id, key.number)
+        if not may_read(lambda: work.now, work.caller, practice):
+            raise NotAllowedError(
+                f"{key.ref} has changed since this draft and is no longer in the "
+                "paper. Please undo your edits to it and send the file again."
+            )
 
 
 @query(Permission.COMMENT_WHITEPAPER)
 def own_suggestions(work: UserUnitOfWork, *, import_id: int) -> PaperImportPreview:
     """Return the preview of a draft that the caller has uploaded."""
-    return _preview(work, _own_upload(work, import_id))
+    preview = _preview(work, _own_upload(work, import_id))
+    _require_readable(work, preview)
+    return preview
 
 
 @command(Permission.COMMENT_WHITEPAPER)
