@@ -23,6 +23,7 @@ from bot.domain.exchange.rules import (
     merge_record,
     merge_warnings,
     redirect_record,
+    status_kept_warning,
 )
 from bot.domain.funding import FundingScheme
 from bot.domain.group import cluster_profiles
@@ -167,6 +168,12 @@ def _merge_cluster(new: Cluster, old: Cluster) -> Cluster:
     # An older file does not reactivate a cluster.
     has_ended = new.status is not OrganisationStatus.ACTIVE
     return replace(new, status=(new if has_ended else old).status)
+
+
+@merge_warnings.register
+def _cluster_warnings(new: Cluster, old: Cluster, _name: str) -> Iterator[str]:
+    if _merge_cluster(new, old).status is not new.status:
+        yield status_kept_warning(old.key, old.status, new.status)
 
 
 @validate_record.register

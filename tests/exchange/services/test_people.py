@@ -350,3 +350,12 @@ def test_later_file_imports_accepted_and_pending_texts(database, corpus, tmp_pat
     exported = export_json(database, tmp_path / "out")
     del exported["sig"]
     assert exported == corpus
+
+
+def test_import_says_that_a_cluster_remains_dissolved(database, corpus):
+    seed_database(database, corpus)
+    import_json(database, {"clusters": [{"id": "cl-ee", "status": "dissolved"}]})
+
+    report = import_json(database, {"clusters": [{"id": "cl-ee", "status": "active"}]})
+
+    assert "cl-ee remains dissolved, although the file says active." in report.warnings
