@@ -470,8 +470,36 @@ def test_former_chair_is_no_longer_asked_to_approve(group, owner):
 
 
 def test_digest_follows_a_meeting_that_is_scheduled_later(group, owner):
-    everyday.pass_days(group, 7)
+    group.chair.type("/action due A-1 3 December")
+    everyday.pass_days(group, 5)
+    everyday.pass_days(group, 1)
 
-    group.chair.type("/meeting schedule tomorrow at 15:00").submit()
+    schedule(group, 3)
 
     assert "Attending" in labels(owner, "action_digest")
+
+
+def test_poll_loses_the_answers_of_someone_who_has_left(group, owner):
+    group.chair.type("/meeting poll").submit()
+    press(owner, "poll_opened", labels(owner, "poll_opened")[0]).submit()
+    assert "View answers" in labels(group.chair, "poll_opened")
+
+    owner.type("/sig leave").press("Leave group")
+
+    assert "View answers" not in labels(group.chair, "poll_opened")
+
+
+@pytest.mark.slow
+def test_undoing_an_import_settles_its_question_about_the_purpose(group):
+    editor = group.someone("editor")
+    practices.share(group.chair, what="Nurses call care homes at night.")
+    stored.update(group.bot.db, "sig", {"objectives": "We compare care."}, id=1)
+    paper.draft(group)
+    (draft,) = (f for f in group.workspace.files.values() if f.name.endswith(".md"))
+    edited = draft.data.replace(b"** We compare", b"** We improve")
+    editor.upload(draft.name, edited.replace(b"at night", b"daily")).press("Import")
+    assert "Choose a version" in labels(group.chair, "purpose_suggested")
+
+    editor.type("/whitepaper undo").press("whitepaper_import_undo")
+
+    assert "Choose a version" not in labels(group.chair, "purpose_suggested")

@@ -20,6 +20,7 @@ from storage.common import outbox
 from storage.common.statements import update_rows
 from storage.tables import OutboxRow
 
+from support.databases import stored
 from support.factories import make_content
 from support.practices.review_group import DECLARED, ReviewGroup
 
@@ -192,6 +193,18 @@ def test_chairs_reminder_replaces_the_automatic_request(group, idea):
 
     loaded = [practices.load_permission_request(group.database, r) for r in requests]
     assert [*map(bool, loaded)] == [False, True]
+
+
+def test_chairs_reminder_redraws_the_automatic_request(group, idea):
+    group.moment += WEEK
+    practices.schedule_follow_ups(group.database, group.clock)
+    (request,) = outbox_messages(group, MessageKind.PRACTICE_PERMISSION)
+    about = {"about": f"practice:{idea.id}"}
+    stored.update(group.database, "outbox", about, id=request.id)
+
+    run(group, practices.remind_author, idea, "chair")
+
+    assert stored.column(group.database, "outbox.redraw_at", id=request.id)[0]
 
 
 def test_answers_chain_to_next_question_and_submission(group, idea):
