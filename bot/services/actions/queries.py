@@ -218,9 +218,10 @@ def load_escalation(
     """Return the open actions that a meeting carried over for the second time."""
     ids = action_rows.carried_ids(work.session, meeting.id)
     counts = action_rows.carry_counts(work.session, work.sig.id, meeting)
-    escalated = action_common.views_where(
-        work, lambda item: item.id in ids and counts[item.id] == ESCALATE_AFTER
-    )
+    views = action_common.views_where(work, lambda item: item.id in ids)
+    escalated = [view for view in views if counts[view.action_id] == ESCALATE_AFTER]
+    if not escalated:  # this meeting was closed after a later one
+        escalated = [view for view in views if view.action.carried == ESCALATE_AFTER]
     if still_open := [view for view in escalated if view.action.is_open]:
         return EscalatedActions(
             meeting=meeting.ref,
