@@ -59,11 +59,13 @@ def draw(
             outcome = without_controls(with_additions(db, message, outcome) or outcome)
     # It keeps following a record that has dropped out of it, as that may be undone.
     earlier = (tag for tag in (message.about or "").split() if ":" in tag)
-    tags = {*earlier, *subject.tags, *(lasting.also if post else ())}
+    due_at = subject.next_deadline(now)
+    # Until its deadline, a request can fall back to someone who was relieved of it.
+    tags = {*earlier, *subject.tags, *(lasting.also if post or due_at else ())}
     return Drawing(
         post=post or outcome,
         about=" ".join(sorted(tags)),
-        due_at=subject.next_deadline(now),
+        due_at=due_at,
         is_settled=post is None,
         may_read=may_read,
     )

@@ -15,7 +15,8 @@ class Lasting:
 
     Attributes:
         find: Finds its own records.
-        also: Kinds of records, as in the audit log, that it follows until settled.
+        also: Kinds of records, as in the audit log, that it follows until it is
+            settled and has no deadline left.
         needs: What the reader of a direct message must be allowed to do.
         outcome: What it says once it is settled, where its record doesn't tell.
         is_list: It covers several matters, so the reply about one never replaces it.
@@ -98,7 +99,7 @@ LASTING: Mapping[MessageKind, Lasting] = {
     MessageKind.PRACTICE_EDITED: _PRACTICE,
     MessageKind.PRACTICE_PERMISSION: _PRACTICE,
     MessageKind.PRACTICE_IMPORTED: _PRACTICE,
-    MessageKind.REVIEW_MISSING: _PRACTICE,
+    MessageKind.REVIEW_MISSING: replace(_PRACTICE, also=("person",)),
     MessageKind.REVIEW_ADVICE: _PRACTICE,
     MessageKind.PRACTICE_QUESTION: Lasting(
         also=("practice",),
@@ -192,6 +193,7 @@ LASTING: Mapping[MessageKind, Lasting] = {
     MessageKind.COMMENTS_REMINDER: _COMMENTS,
     MessageKind.PAPER_SUGGESTIONS: Lasting(
         by_id("paper_import"),
+        also=("paper_import",),
         needs=Permission.IMPORT_WHITEPAPER,
         outcome="These suggestions for the white paper have been dealt with.",
     ),

@@ -174,7 +174,7 @@ def saved(result: MeetingChange, *, reader: str | None = None) -> Post:
         lines.append(f":x: Cancelled. {mrkdwn(meeting.cancelled_reason)}".rstrip())
     if result.is_held_again:
         lines.append("It has been marked as held again.")
-    elif result.is_new:
+    elif result.is_new and (meeting.is_upcoming or meeting.is_cancelled):
         lines.append("I'll announce it in the channel.")
     return _post(*lines)
 

@@ -93,8 +93,10 @@ def load_question(work: UnitOfWork, message: OutboxMessage) -> FollowUpQuestion 
     if actor is None or not may(actor, Permission.SUBMIT_PRACTICE, today=work.today):
         return None
     asked_at = _last_asked(work, message)
+    # A posted question doesn't move on to practices that were shared after it.
+    moment = (message.is_posted and message.first_tried_at) or work.now
     for practice in follow_ups.of_author(work.session, work.sig.id, message.object_id):
-        if not _is_due(work, practice, asked_at):
+        if not _is_due(work, practice, asked_at=asked_at, moment=moment):
             continue
         question = next_question(work, practice)
         if question and question.name:
@@ -107,8 +109,10 @@ def _last_asked(work: UnitOfWork, message: OutboxMessage) -> datetime | None:
     same = {"kind": message.kind, "object_id": message.object_id}
     sent = work.find_messages(state=MessageState.SENT, **same)
     in_digests = work.find_messages(reason=SkipReason.HELD_BACK, **same)
-    earlier = (each.due_at for each in (*sent, *in_digests) if each.id != message.id)
-    return max(earlier, default=None)
+    asked = [each for each in (*sent, *in_digests) if each.id != message.id]
+    if message.is_posted or message in in_digests:
+        asked = [each for each in asked if each.id < message.id]
+    return max((each.due_at for each in asked), default=None)
 
 
 @message_loader
@@ -303,12 +307,14 @@ def _is_replaced_by_reminder(work: UnitOfWork, message: OutboxMessage) -> bool:
     return is_automatic and any(outbox.by_key(work.session, key) for key in keys)
 
 
-def _is_due(work: UnitOfWork, practice: Practice, asked_at: datetime | None) -> bool:
-    """Return whether a question about this practice may be sent now."""
+def _is_due(
+    work: UnitOfWork, practice: Practice, *, asked_at: datetime | None, moment: datetime
+) -> bool:
+    """Return whether a question about this practice may be sent at that moment."""
     shared_at = practice.submitted_at
     if not (
         shared_at
-        and is_question_age(shared_at, work.now)
+        and is_question_age(shared_at, moment)
         and is_short(practice.content)
         and practice.audience is Visibility.PUBLIC
     ):
@@ -318,7 +324,7 @@ def _is_due(work: UnitOfWork, practice: Practice, asked_at: datetime | None) -> 
     if practice.status is not PracticeStatus.IDEA:
         return True
     request = outbox.by_key(work.session, _permission_key(practice.id))
-    return request is not None and work.now - request.due_at >= _AFTER_PERMISSION
+    return request is not None and moment - request.due_at >= _AFTER_PERMISSION
 
 
 def _own_practice(work: UserUnitOfWork, practice_id: int) -> Practice:

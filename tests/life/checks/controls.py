@@ -22,7 +22,8 @@ def check_press(group, button, event):
     key = metadata.get("event_payload", {}).get("key")
     if not key or group.bot.rows(_QUEUED, now=group.bot.now):
         return
-    if button.label == "View":  # it may well show that something has closed
+    # These may well show that something has closed.
+    if button.label in {"View", "Show overview"}:
         return
     for reply in event.replies:
         text = reply.body.get("text", "")

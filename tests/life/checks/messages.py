@@ -22,13 +22,14 @@ def _authors_to_ask(group, text):
     return [] if any(f"*P-{n}*" in text for n in planned) else _authors(group, text)
 
 
-def _corrected_authors(group, _text):
+def _corrected_authors(group, text):
     query = """
         SELECT number FROM practice JOIN practice_correction c
         ON practice_id = practice.id WHERE c.created_at >= :now
     """
     numbers = group.bot.values(query, now=group.bot.now)
-    return [group.author_of(number) for number in numbers]
+    unreached = re.findall(r"P-\d+", " ".join(re.findall("I can't reach.*", text)))
+    return [group.author_of(n) for n in numbers if f"P-{n}" not in unreached]
 
 
 def _commenters(group, _text):

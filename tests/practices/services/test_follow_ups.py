@@ -118,6 +118,20 @@ def test_author_is_asked_once_until_they_share_again(group):
     assert pass_weeks(group, 3) == ["difficulties"]
 
 
+def test_question_stays_open_after_one_about_a_later_practice(group):
+    practice = accepted(group)
+    pass_weeks(group, 2)
+    accepted(group)
+    pass_weeks(group, 2)
+    first, _ = (message for message in outbox_messages(group) if message.is_posted)
+    first = replace(first, first_tried_at=first.due_at, due_at=group.moment)
+
+    assert practices.load_question(group.database, first).practice.id == practice.id
+
+    answer(group, practice, **REST)
+    assert practices.load_question(group.database, first) is None
+
+
 def test_question_in_a_digest_counts_as_asked(group):
     accepted(group)
     group.moment += WEEK
