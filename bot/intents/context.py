@@ -4,6 +4,7 @@ import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
+from itertools import pairwise
 from typing import NamedTuple
 
 from dateutil.relativedelta import relativedelta
@@ -13,7 +14,7 @@ from bot.domain.common import folding
 from bot.domain.common.dates import timezones
 from bot.domain.common.text import MENTION
 from bot.domain.meetings import Meeting
-from bot.domain.scheduling.typed_details import read_details
+from bot.domain.scheduling.typed_details import STARTING, read_details
 from bot.intents import classifier, slots
 from bot.intents.catalogue import Intent
 from bot.intents.titles import find_quoted
@@ -97,6 +98,7 @@ _NEXT_ACTION = re.compile(
     r"|,? ?(?:(?:and|und|et|en|[yei&+]) )?A-)(?P<number>\d+)\b",
     re.IGNORECASE,
 )
+_CONJUNCTION = re.compile(r",? (?:and|n?or|&) (?:[io]n )?")
 _LENGTH = re.compile(
     r"^(?!.*\b(?:by|later|earlier|longer|shorter|more)\b)"
     r".*\b(?:make|only|lasts?|long|length|duration|shorten|extend)\b"
@@ -154,6 +156,8 @@ def read_slots(intent: Intent, line: str, context: Context | None) -> tuple[str,
 
     Without a context, dates stay in words and no meeting is looked up.
     """
+    if intent.name == "/meeting rsvp" and _names_several_meetings(line, context):
+        return "/meeting list", {}  # a reply is to one meeting
     first = _ACTION.search(line) if "{A}" in intent.line else None
     if first is None:
         return _read_slots(intent, line, context)
@@ -171,6 +175,18 @@ def read_slots(intent: Intent, line: str, context: Context | None) -> tuple[str,
     if others or may_continue(unread, is_date="{when}" in intent.line):
         return "/action list", {}  # never offer to change only some of those named
     return name, values | {"A": actions}
+
+
+def _names_several_meetings(line: str, context: Context | None) -> bool:
+    """Whether a request lists meetings, as in "February and March"."""
+    upcoming = context.upcoming if context else ()
+    named = set(re.findall(r"\bM-\d+", line))
+    english = slots.in_english(line)
+    for first, second in pairwise(slots.find_dates(english)):
+        if _CONJUNCTION.fullmatch(english, first.end(), second.start()):
+            for day in (first, second):
+                named.update(m.ref for m in _meetings_on(day[0], upcoming, context)[:1])
+    return len(named) > 1
 
 
 def _read_slots(
@@ -254,7 +270,7 @@ def _typed_details(
     names = (rest[zone.start : zone.end] for zone in timezones.mentions(rest))
     if "time" in details and not timezones.mentions(when):
         when += next((f" {name}" for name in names if name.endswith(" time")), "")
-    has_start = re.search(r"\b(?:from|starting)\b", rest) and "day" in details
+    has_start = re.search(rf"(?i)\b{STARTING}\b", rest) and "day" in details
     if has_start and "every" in details:
         when += f" from {_format_day(date.fromisoformat(details['day']))}"
     if "ends_on" in details:

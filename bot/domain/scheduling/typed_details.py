@@ -57,6 +57,7 @@ _WEEKDAY = (
 _WEEK_NUMBER = (
     r"(?:\bin )?\b(week \d\d?),?(?: on)? +\||\|[ ,]+(?:of |in )?(week \d\d?)\b"
 )
+STARTING = "(?:starting|beginning|as of|(?:as )?from)(?: in| on| from)?"
 _NTH = r"(?:first|second|third|fourth|last|[1-4](?:st|nd|rd|th)?)"
 # A series has one day in each week or month.
 _SEVERAL_DAYS = (
@@ -250,9 +251,7 @@ class _Reader:
             repeats = Repeats.LAST_WEEKDAY if nth < 0 else Repeats.WEEKDAY
             self.values["repeats"] = repeats.value
         tomorrow = self.today + timedelta(days=1)
-        first = self._take_limit(
-            "(?:starting|beginning|as of|(?:as )?from)(?: in| on| from)?"
-        )
+        first = self._take_limit(STARTING)
         day = max(first.first, tomorrow) if first else self.take_day(None) or tomorrow
         weekday = tokenise(rule[2])[0].value
         # "Every second Friday" is fortnightly if it starts on another Friday.

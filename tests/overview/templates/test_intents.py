@@ -387,6 +387,17 @@ def outcome(text):
         ),
         ("Sorry, I cannot assist to the meeting of 13 April", "/meeting list"),
         ("I can't come on Monday", "/meeting rsvp M-5 no"),
+        ("Count me in for February and March", "/meeting list"),
+        ("I can't attend M-6 and M-7", "/meeting list"),
+        ("I can't come in February, see you in March", "/meeting rsvp M-6 no"),
+        (
+            "From April we meet on the first Thursday of each month at 14h",
+            "/meeting schedule every 1st Thursday 14:00 from 1 April 2027",
+        ),
+        (
+            "As of April we meet every first Thursday at 14h",
+            "/meeting schedule every 1st Thursday 14:00 from 1 April 2027",
+        ),
         ("postpone A-23 of one week", "/action due A-23 17 January 2027"),
         (
             "move meeting M-5 1 week earlier",
