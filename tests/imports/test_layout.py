@@ -53,6 +53,34 @@ def test_columns_drawn_row_by_row_are_read_one_after_the_other():
     assert paragraphs(page) == [" ".join(left), " ".join(right)]
 
 
+def stretched(words, gaps):
+    """Draw a paragraph in which every character is 6 points wide."""
+    page = text("The new clinic for the region", 50, 700, 10)
+    left = 50
+    for word, gap in zip(words.split(), (*gaps, 0), strict=True):
+        page += text(word, left, 688, 10)
+        left += 6 * len(word) + gap
+    page += text("care for all of its villages.", 50, 676, 10)
+    data = pdf_with(page.encode()).replace(b"/Helvetica", b"/Courier  ")
+    return read_document("a.pdf", data).text
+
+
+def test_justified_line_with_wide_spaces_keeps_its_words():
+    assert "region now gives heart care" in stretched("now gives heart", (48, 48))
+
+
+@pytest.mark.parametrize(
+    ("words", "gaps"),
+    [
+        ("now gives heart", (30, 66)),
+        ("now gives heart", (90, 90)),
+        ("Age Place Total", (48, 48)),
+    ],
+)
+def test_labels_side_by_side_are_not_a_justified_line(words, gaps):
+    assert words not in stretched(words, gaps)
+
+
 def test_headings_drawn_last_stay_above_their_own_columns():
     page = text("It tests the reaction time.", 50, 650)
     page += text("It watches the driver all night.", 400, 650)

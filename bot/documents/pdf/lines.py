@@ -4,6 +4,7 @@ import re
 from bisect import bisect
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
+from functools import reduce
 from itertools import accumulate, groupby, pairwise, starmap, takewhile
 from statistics import median_high
 
@@ -79,7 +80,7 @@ def lines_of(characters: Sequence[LTChar], grid: Grid) -> list[Line]:
         for piece in _split_at_borders(line, grid)
     ]
     lines = [_line(piece, order) for order, piece in enumerate(pieces)]
-    joined = _join_pieces(_without_shadows(lines), grid)
+    joined = _join_pieces(_join_stretched(_without_shadows(lines), grid), grid)
     return sorted(joined, key=lambda line: line.order)
 
 
@@ -165,6 +166,37 @@ def _is_shadow(line: Line, other: Line) -> bool:
         abs(line.box.left - other.box.left), abs(line.baseline - other.baseline)
     )
     return offset <= _SHADOW_OFFSET * line.size
+
+
+def _join_stretched(lines: Iterator[Line], grid: Grid) -> Iterator[Line]:
+    """Join the words of a justified line, however wide its spaces are."""
+    rows = [[*row] for _, row in groupby(lines, lambda line: round(line.baseline))]
+    for index, row in enumerate(rows):
+        nearby = rows[max(index - 1, 0) : index + 2]
+        if _is_evenly_spaced(row, grid) and any(
+            _is_flush(row, other[0]) for other in nearby
+        ):
+            yield reduce(_joined, row)
+        else:
+            yield from row
+
+
+def _is_evenly_spaced(row: Sequence[Line], grid: Grid) -> bool:
+    """Whether these are the single words of a sentence, with equal gaps."""
+    gaps = [right.box.left - left.box.right for left, right in pairwise(row)]
+    if not gaps or any(" " in word.text for word in row):
+        return False
+    borders = grid.borders(row[0].baseline)
+    cells = {bisect(borders, word.box.centre) for word in row}
+    is_even = max(gaps) - min(gaps) < _WORD_GAP * row[0].size
+    return is_even and len(cells) == 1 and any(word.text.islower() for word in row)
+
+
+def _is_flush(row: Sequence[Line], line: Line) -> bool:
+    """Whether a row of words begins and ends where a line does."""
+    left = abs(row[0].box.left - line.box.left)
+    right = abs(row[-1].box.right - line.box.right)
+    return max(left, right) < _ADJACENT_GAP * line.size
 
 
 def _join_pieces(lines: Iterator[Line], grid: Grid) -> Iterator[Line]:

@@ -453,3 +453,12 @@ def test_results_under_subheadings_are_not_cut_to_the_first():
     blocks = *story().blocks[:-5], *results, first, *part("Rural homes")
 
     assert "Rural homes has" in suggested(Document(blocks=blocks)).content.description
+
+
+def test_challenge_is_found_further_down_in_the_background():
+    challenge = "The challenge is to reach every home."
+    context = *part("Context"), block(f"{challenge} {BODY * 3}")
+
+    content = suggested(Document(blocks=(*context, *story().blocks[5:]))).content
+
+    assert challenge in content.problem

@@ -19,7 +19,8 @@ _SUBTITLE_WORDS = 25
 _OVERRUN = 130
 _OUTCOME = re.compile("As a result|Since then")
 _PROBLEM = re.compile(
-    r"\b(?:challenges|problems?|difficult|expensive|struggl\w+|lack(?:ed)?|outdated)\b"
+    r"\b(?:challenges|challenge (?:is|was)|problems?|difficult|expensive"
+    r"|struggl\w+|lack(?:ed)?|outdated)\b"
 )
 
 
@@ -41,7 +42,7 @@ def suggest_passages(passages: Sequence[Passage]) -> set[int]:
     if problem:  # a summary would tell the whole story under the challenge's label
         openings = [at for at in openings if "summary" not in prose[at].heading.lower()]
     context = [at for at in openings if prose[at].words > _SUBTITLE_WORDS][:1]
-    problem = problem or _likely_problem(prose, unnamed, early)
+    problem = problem or _likely_problem(prose, openings, early)
     chosen = {at for at in context if at in early}
     chosen.update(_opening(problem, prose, _CHALLENGE_WORDS))
     later = [at for at in unnamed if at > max(chosen, default=-1)]
