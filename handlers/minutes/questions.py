@@ -4,6 +4,7 @@ from functools import partial
 
 from bot.domain.minutes.answers import Answer, Question
 from bot.domain.minutes.drafts import NotesPreview
+from bot.domain.minutes.notes.prose import find_new_time
 from bot.services.group.unit_of_work import UseCase
 from bot.services.minutes.notes import answers, drafts
 from bot.slack import presses
@@ -98,9 +99,11 @@ def _finish(request: Request) -> None:
 
 def _change_next_meeting(request: Request) -> None:
     request, ref = draft_target(request)
-    sync_checkboxes(request, ref)
+    draft = sync_checkboxes(request, ref).draft
     show_again = button_request(preview.PAGES[0], str(ref._replace(item=0)))
     presses.refresh_after_form(request.args, show_again)
-    verb = "move" if request.action_id == routine.MOVE_NEXT else "cancel"
-    command = {"command": "/meeting", "text": f"{verb} M-{ref.item}"}
+    text = f"cancel M-{ref.item}"
+    if request.action_id == routine.MOVE_NEXT:
+        text = f"move M-{ref.item} {find_new_time(draft.text)}"
+    command = {"command": "/meeting", "text": text}
     request.redispatch(command, sig_id=ref.sig_id)

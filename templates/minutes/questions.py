@@ -78,7 +78,10 @@ def _about_cell(view: NotesPreview, item: NotesItem) -> tuple[str, str]:
         return "When is this due?", item.due_text
     if item.questions[0] is Question.NEW_DUE and hinted.due:
         return f"Is this now due on {long_date(hinted.due)}?", item.comment
-    return f"Is {preview_items.names(view, hinted.owners)} the new owner?", item.comment
+    owners = preview_items.names(view, hinted.owners)
+    if len(hinted.owners) > 1:
+        return f"Are {owners} now the owners?", item.comment
+    return f"Is {owners} the new owner?", item.comment
 
 
 def _asking(question: str, details: str) -> str:

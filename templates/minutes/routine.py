@@ -5,9 +5,11 @@ from itertools import groupby
 
 from slack_sdk.models.blocks import ActionsBlock, CheckboxesElement, Option
 
-from bot.domain.minutes.drafts import NotesItem, NotesPreview
+from bot.domain.meetings import Meeting
+from bot.domain.minutes.drafts import NotesDraft, NotesItem, NotesPreview
 from bot.domain.minutes.notes.markup import strip_markup
-from bot.domain.minutes.notes.prose import find_meeting_change
+from bot.domain.minutes.notes.prose import find_meeting_change, find_new_time
+from bot.domain.scheduling.typed_details import read_details
 from templates.common.messages import Content, button, row
 from templates.common.options import option
 from templates.common.text import mrkdwn, truncate
@@ -55,7 +57,7 @@ def next_meeting(view: NotesPreview) -> Iterator[Content]:
     day = long_date(meeting.starts_local.date())
     lead = f"*Next meeting:* {meeting.ref} on {day}."
     change = find_meeting_change(view.draft.text)
-    if change and not view.skips_meeting:
+    if change and not (view.skips_meeting or _is_as_noted(meeting, view.draft)):
         lead = (
             f":grey_question: *Is {meeting.ref} on {day} the next meeting?*\n"
             f"You wrote “{truncate(mrkdwn(strip_markup(change)), _MAX_QUOTE)}”"
@@ -68,3 +70,16 @@ def next_meeting(view: NotesPreview) -> Iterator[Content]:
                 f"Cancel {meeting.ref}", CANCEL_NEXT, item_ref(view, meeting.number)
             ),
         )
+
+
+def _is_as_noted(meeting: Meeting, draft: NotesDraft) -> bool:
+    """Whether a meeting is on the day and at the time that the notes move it to."""
+    start = meeting.starts_local
+    noted = read_details(
+        find_new_time(draft.text),
+        today=draft.held_on,
+        near=start.date(),
+        zone=meeting.zone,
+    ).values
+    is_same_time = noted.get("time") in {None, f"{start:%H:%M}"}
+    return noted.get("day") == str(start.date()) and is_same_time

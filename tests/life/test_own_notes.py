@@ -3,6 +3,7 @@
 import pytest
 
 from bot.documents import read_text
+from templates.common.forms import read_values
 
 from life.rules import everyday, membership
 from support.databases import stored
@@ -87,6 +88,17 @@ def test_preview_follows_the_next_meeting_when_it_is_moved(chair):
     press(chair, "Move M-2").submit(day="2026-12-03", scope="This meeting only")
 
     assert "M-2 on 3 December" in str(preview(chair).blocks)
+
+
+def test_form_to_move_the_next_meeting_has_the_date_in_the_notes(chair):
+    change = "Next meeting moved to Thursday 3 Dec at 14:00 because of the fair."
+    chair.type(f"/meeting minutes {NOTES}\n{change}")
+
+    values = read_values(press(chair, "Move M-2").client.view)
+
+    assert (values["day"], values["time"]) == ("2026-12-03", "14:00")
+    chair.submit(day=values["day"], scope="This meeting only")
+    assert "*Next meeting:* M-2 on 3 December" in str(preview(chair).blocks)
 
 
 def test_senders_cluster_is_expected_without_a_reply(chair):

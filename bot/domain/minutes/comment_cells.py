@@ -18,7 +18,7 @@ from bot.domain.minutes.notes.vocabulary import mentions
 _HANDOVER = r"(?:tak\w+|took|hand\w*) (?:\w+ ){0,3}?over|reassigned"
 CHANGE = (
     rf"{_HANDOVER}|postpon\w+|delayed|pushed|slipped|"
-    "extended|moved|new (?:date|deadline)"
+    "extended|moved|new (?:date|deadline)|needs? (?:until|till|more time)"
 )
 _MAX_WORDS = 60
 _MAX_LINES = 50
@@ -40,11 +40,14 @@ def with_hints(
     known = set(item.outcome.owners)
     known |= {history.cluster_of.get(key, "") for key in known}
     # Beside an action for all clusters, a name says who has finished.
-    keys = map(key_of, () if item.is_copy else _possible_owners(item))
-    others = [key for key in keys if key and key not in known]
+    keys = [*map(key_of, () if item.is_copy else _possible_owners(item))]
+    owners = [key for key in keys if key and key not in known][:1]
+    staying = [key for key in item.outcome.owners if key not in keys]
+    if owners and len(staying) < len(item.outcome.owners):  # "takes over from Clara"
+        owners += staying
     # A cell that was overwritten, or an earlier answer, has settled its field.
     hinted = ItemValues(
-        owners=() if item.owners else tuple(others[:1]),
+        owners=() if item.owners else tuple(owners),
         due=None if item.due or due == item.outcome.due else due,
     )
     return replace(item, hinted=hinted)

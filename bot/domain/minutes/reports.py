@@ -34,9 +34,8 @@ _IS_FINISHED = re.compile(
 _NOT_NEEDED = "no longer (?:needed|required|relevant)|(?:is|are|was|were) dropped"
 _IS_DROPPED = re.compile(rf"(?i)\W*we drop ([^,;]+)|(.+?){_IS} (?:{_NOT_NEEDED})")
 _PREPOSITION = re.compile(" (?:of|for|from|to|into|in|on|at|with|about) ")
-_IRREGULAR = {"written": "write", "sent": "send", "made": "make", "paid": "pay"}
 _PARTICIPLE = re.compile(
-    rf"\b(?:has|have|been|is|are|was|were) (\w+ed|\w*read|{'|'.join(_IRREGULAR)})\b"
+    rf"\b(?:has|have|been|is|are|was|were) ({vocabulary.PARTICIPLE})\b"
 )
 
 
@@ -81,7 +80,8 @@ def _finishes(sentence: str, task: str) -> bool:
     shared = len(subject & keywords(report[0] if report else sentence))
     is_named = shared * 2 > len(subject)
     for participle in _PARTICIPLE.finditer(sentence):
-        if _IRREGULAR.get(participle[1], participle[1]).startswith(verb.lower()):
+        form = vocabulary.IRREGULAR.get(participle[1], participle[1])
+        if form.startswith(verb.lower()):
             return is_named or _names(sentence[participle.end() :], task)
     return is_named and bool(report)
 

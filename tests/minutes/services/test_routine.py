@@ -495,3 +495,57 @@ def test_decision_beside_a_report_is_still_offered(group):
     draft = group.preview(2, f"{NOTES}Room done, and they agreed to go early.").draft
 
     assert [item.is_decision for item in draft.overlooked.values()] == [True]
+
+
+def test_progress_report_in_a_list_of_actions_is_no_new_action(group):
+    cases = {
+        "registration page is live, thanks Piet": 0,
+        "flyer not done yet": 0,
+        "the quotes haven't arrived": 0,
+        "Piet has called the printer": 0,
+        "check whether the flyer is ready": 1,
+        "flyer for the fair": 1,
+        "the flyer is to be printed": 1,
+        "a flyer is needed": 1,
+        "the website is broken - Piet": 1,
+        "Piet has to call the printer": 1,
+        "Piet has agreed to call the printer": 1,
+        "Piet has called, and will order the flyer": 1,
+    }
+    for line, count in cases.items():
+        items = group.preview(2, f"{NOTES}Actions\n- {line}").draft.items
+        assert sum(item.selected for item in items) == count, line
+
+
+def test_report_on_all_clusters_leaves_their_action_on_the_checklist(group):
+    draft = group.preview(2, f"{NOTES}Actions\n- everyone has sent their logos").draft
+
+    assert not draft.items
+    assert (2, 3) in [item.numbers for item in draft.unmentioned.values()]
+
+
+def test_need_for_more_time_is_a_postponement(group):
+    text = f"{NOTES}Actions\n- room not done yet, Anna needs until 31 May"
+
+    group.confirm(group.reply(group.preview(2, text), "yes"))
+
+    room, *logos = group.actions()
+    assert (room.due_on, len(logos)) == (date(2027, 5, 31), 2)
+
+
+@pytest.mark.parametrize(("ending", "owners"), [(" from Anna", 2), ("", 1)])
+def test_handover_from_one_owner_keeps_the_other(group, ending, owners):
+    group.save(2, "Action: Anna and Zora to brief the speaker")
+
+    preview = group.preview(3, f"{NOTES}Piet takes over the speaker briefing{ending}.")
+
+    hinted = preview.draft.items[0].hinted.owners
+    assert (hinted[0], len(hinted)) == (PIET, owners)
+
+
+def test_found_reports_finished_work(group):
+    group.save(2, "Action: Piet to find a speaker")
+
+    draft = group.preview(3, f"{NOTES}Piet has found a speaker in Graz.").draft
+
+    assert [item.numbers for item in draft.to_review if item.selected] == [(4,)]

@@ -43,12 +43,16 @@ from bot.domain.minutes.notes.template.action_lines import read_tasks, with_topi
 from bot.domain.minutes.notes.vocabulary import pattern
 
 _LISTS = set(NotesSection) - ATTENDANCE - {NotesSection.OTHER, NotesSection.UNDECIDED}
+_ACTION_LISTS = {NotesSection.ACTIONS, NotesSection.REVIEW}
 _DECISION_NUMBER = re.compile(r"^D-?\d[\d./-]*:? ")
 _PUT_TO_VOTE = "^(?:a |the )?motion|resolutions|seconded|^antrag(?=:)"
 _VOTED = f"{vote_words.VOTE}|{vote_words.PROPOSAL}|resolved|carried"
 _MAX_PARAGRAPH = 2000  # it is read again for each owner beneath it
 _MAX_STATUS_WORDS = 3
 _NEW_DEADLINE = rf"\b(?:{vocabulary.DUE} ?:?|(?:forward|over) (?:to|until)(?= \d)) "
+_HAS_DONE = re.compile(
+    rf"(?:\w+ ){{1,3}}ha(?:s|ve) (?:now |already )?{vocabulary.PARTICIPLE}\b"
+)
 _OLD_ACTION = rf"{vocabulary.ACTION}\b"
 
 
@@ -346,10 +350,9 @@ class ItemCollector:
             is_prose = not starts_with_verb(action.text) and not any(
                 map(self._reader.people.is_known, action.owners)
             )
-        if is_prose and (
-            section not in {NotesSection.ACTIONS, NotesSection.REVIEW}
-            or not action.owners
-        ):
+        is_owned = section in _ACTION_LISTS and action.owners
+        is_report = section is NotesSection.ACTIONS and _is_owners_report(actions, line)
+        if is_report or (is_prose and not is_owned):
             self._guess(line)
         elif section is NotesSection.DECISIONS or (
             section is NotesSection.MIXED and not is_task
@@ -357,7 +360,8 @@ class ItemCollector:
             self._collect(_listed_decision(line), line)
             self._item = line
         else:
-            is_item = is_task or (line.is_bullet and not line.text.endswith("?"))
+            is_remark = line.text.endswith("?") or prose.reports_progress(line.text)
+            is_item = is_task or (line.is_bullet and not is_remark)
             if action.owners and prose.is_announcement(line.text):
                 is_item = False
             is_old = section is NotesSection.REVIEW and not (
@@ -555,6 +559,15 @@ def _entries_of(line: NotesLine, section: NotesSection) -> list[NotesLine]:
     if sum(map(is_reported_done, sentences)) > 1:
         return [replace(line, text=sentence) for sentence in sentences]
     return [line]
+
+
+def _is_owners_report(actions: Sequence[ProposedAction], line: NotesLine) -> bool:
+    """Whether an entry is like "Anna has sent it", with no number, status or task."""
+    action, *others = actions
+    has_status = action.remark or line.checked is not None
+    if others or action.number or has_status or not action.owners:
+        return False
+    return bool(_HAS_DONE.match(line.text)) and prose.reports_progress(line.text)
 
 
 def _as_offered(action: ProposedAction) -> ProposedAction:

@@ -55,6 +55,14 @@ _SPEAKER = re.compile(
     r"|presented|proposed|reported|suggested|thanked|noted|raised|showed|mentioned"
     r"|highlighted|emphasi[sz]ed|outlined|pointed out|walked through)\b"
 )
+_PROGRESS = (
+    r"(?:is|are|was|were|ha(?:s|ve))(?:n.t)?"
+    r"(?= (?!(?:still )?(?:to|due|needed|required)\b))"
+    r"|not (?:yet|done|ready|\w+ed|\w+ yet)"
+)
+_NEW_TIME = re.compile(
+    rf"(?i)\b{_RESCHEDULED} .*?\b(?:to|until) (.+?)(?: because |\.?$)"
+)
 _MODAL = r"\b(?:will|would|shall|should|must)\b"
 
 
@@ -157,6 +165,18 @@ def find_assignment(sentence: str, people: NameRecogniser) -> tuple[str, str] | 
 def begins_with_agreement(sentence: str) -> bool:
     """Whether a sentence begins "Agreed to", perhaps after its topic."""
     return bool(pattern(_AGREED_TO).match(fold_aligned(sentence)))
+
+
+def reports_progress(text: str) -> bool:
+    """Whether a list entry such as "the page is live" only says how things stand."""
+    is_report = vocabulary.mentions(_PROGRESS, text[:_MAX_SUBJECT])
+    return is_report and not (starts_with_verb(text) or _ASSIGNS.search(text))
+
+
+def find_new_time(text: str) -> str:
+    """Return the words that say when notes move a meeting to, if they do."""
+    match = _NEW_TIME.search(find_meeting_change(text)[:_MAX_TOPIC])
+    return match[1] if match else ""
 
 
 def find_meeting_change(text: str) -> str:

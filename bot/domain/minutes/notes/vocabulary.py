@@ -254,6 +254,16 @@ CANCELLED = _any("""cancell?ed, dropped, withdrawn, superseded, abandoned, obsol
     (?:no longer|not) (?:needed|required|relevant|necessary), annulee?, abandonnee?,
     sans objet, entfallt, gestrichen, hinfallig, verval(?:t|len), geannuleerd,
     komt te vervallen, geschrapt, (?:cancel|anul)ad[oa], sin efecto""")
+IRREGULAR = {
+    "bought": "buy",
+    "chosen": "choose",
+    "found": "find",
+    "made": "make",
+    "paid": "pay",
+    "sent": "send",
+    "written": "write",
+}
+PARTICIPLE = rf"(?:\w+ed|\w*read|{'|'.join(IRREGULAR)})"
 HEDGE = _any("maybe, perhaps, probably, possibly, potentially, hopefully, might")
 RESERVATION = _any(r"""but, except\w*, apart from, however, only, part(?:ly|ial\w*),
     still, yet, outstanding, remain\w*, pending, awaiting, subject to, if, mais, sauf,
