@@ -130,7 +130,8 @@ def _vote(request: Request) -> None:
     choice = _VOTES[request.action_id]
     result = request.save(decisions.vote, number=number, choice=choice)
     post = decision_views.voted(result)
-    if request.is_private:
+    # A resumed vote replaces a notification, where a card wouldn't be kept up to date.
+    if request.is_private and not request.args.body.get("is_replayed"):
         card = load_card(request, number)
         post = replace(card, text=post.text, blocks=[*post.blocks, *card.blocks])
     request.reply(post, instead=request.is_private)

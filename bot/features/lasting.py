@@ -164,7 +164,7 @@ LASTING: Mapping[MessageKind, Lasting] = {
     MessageKind.ACTION_OFFER_REMINDER: _OFFER,
     MessageKind.ACTIONS_DUE_REMINDER: _DUE,
     MessageKind.ACTION_NUDGE: _DUE,
-    MessageKind.ACTIONS_CARRIED: _ACTIONS,
+    MessageKind.ACTIONS_CARRIED: replace(_ACTIONS, also=("action", "meeting")),
     MessageKind.ACTIONS_TO_ASSIGN: replace(_ACTIONS, also=("action", *_MEMBERS)),
     MessageKind.ACTION_DIGEST: Lasting(
         subjects.digest,

@@ -10,7 +10,7 @@ from bot.domain.common.form_input import FormValues
 from bot.services.group import claims, form_drafts, members
 from bot.services.group.callers import Caller, groups_in
 from bot.services.group.members import AccountEvent
-from bot.slack import member_sync, origins
+from bot.slack import member_sync, origins, presses
 from bot.slack.callers import NewcomerError, newcomer_origin
 from bot.slack.payloads import outbox_key
 from bot.slack.replies import in_same_modal
@@ -209,6 +209,9 @@ def _decide_claim(request: Request) -> None:
 def _continue(request: Request) -> None:
     """Resume what someone tried to do before they were confirmed."""
     request, button = group_button(request, member_views.KeptRequestButton)
+    blocks = request.args.body.get("message", {}).get("blocks", ())
+    if sum("accessory" in block for block in blocks) > 1:  # it lists other requests too
+        presses.press_of(request.args).is_replaceable = False
     if kept := request.read(form_drafts.find, form=button.key).get("request"):
         request.redispatch(kept, sig_id=request.caller.sig.id)
     else:

@@ -27,8 +27,17 @@ _AFFECT_ALL = {
     ("sig", "redacted a name"),
     ("person", "erased"),
 }
-# What someone is asked to do depends on their role and cluster.
-_AFFECT_READER = {"added", "changed_role", "declined", "joined", "put_back", "returned"}
+# What someone is asked to do depends on their role, cluster and consent.
+_AFFECT_READER = {
+    "added",
+    "changed_role",
+    "declined",
+    "gave_consent_print",
+    "joined",
+    "put_back",
+    "returned",
+    "withdrew_consent_print",
+}
 
 
 def has_new_events(session: Session) -> bool:

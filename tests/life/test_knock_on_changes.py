@@ -1,10 +1,14 @@
 """Messages stay accurate when a change affects other people's requests."""
 
+from datetime import timedelta
+
 import pytest
+
+from bot.domain.meetings.decisions import DecisionKind
 
 from life.checks import controls, messages
 from life.people import SlackPerson
-from life.rules import everyday, membership, paper, practices
+from life.rules import everyday, meetings, membership, paper, practices
 
 pytestmark = pytest.mark.slow
 
@@ -99,3 +103,61 @@ def test_late_objection_that_replaces_the_chairs_reply_is_one_message(group):
     (text,) = received(chair, colleague.last)
     assert "has replaced your reply" in text
     assert "Late objection" in text
+
+
+def buttons(person):
+    direct = person.client.direct_messages()
+    return [each.action_id for each in person.buttons_in(direct)]
+
+
+def test_question_about_a_practice_ends_with_its_consent(group):
+    author = group.people[2]
+    practices.share(author)
+    group.chair.type("/practice accept P-1")
+    for _ in range(9):
+        everyday.pass_days(group, 1)
+    assert "practice_question_answer" in buttons(author)
+
+    author.type("/sig privacy").press("privacy_choose").submit(consents=["reminders"])
+
+    assert "practice_question_answer" not in buttons(author)
+
+
+def vote_while_unconfirmed(group, *subjects):
+    day = str(group.clock().date() + timedelta(days=9))
+    newcomer = SlackPerson(group)
+    newcomer.type("/practice mine").submit(cluster="Baltic Health")
+    for number, subject in enumerate(subjects, start=1):
+        chair = group.chair.type(f"/decision {subject}")
+        chair.submit(kind=DecisionKind.WRITTEN, ends_on=day)
+        posts = [m for m in newcomer.messages() if f"D-{number} (open)" in m.text]
+        newcomer.press("decision_vote_for", newcomer.buttons_in(posts))
+    group.chair.type("/practice review").press("members_claim_confirm")
+    assert "has voted" in newcomer.respond("members_claim_continue").last.reply
+    return newcomer
+
+
+def test_vote_that_waited_for_a_confirmation_leaves_no_buttons(group):
+    assert not buttons(vote_while_unconfirmed(group, "Buy a van"))
+
+
+def test_resuming_one_vote_keeps_the_other_that_waited(group):
+    newcomer = vote_while_unconfirmed(group, "Buy a van", "Hire a driver")
+
+    assert "members_claim_continue" in buttons(newcomer)
+
+
+def test_alert_about_carried_actions_follows_meetings_held_out_of_order(group):
+    chair = group.chair
+    chair.type(f"/action @{group.people[2].handle} book a room").press("Save.*")
+    day = str(group.clock().date() + timedelta(days=1))
+    chair.type("/meeting schedule").submit(day=day, time="08:00", repeats="once")
+    group.clock.advance(days=1)
+    meetings.hold_meeting(group)
+    everyday.pass_days(group, 3)
+    everyday.pass_days(group, 4)
+    assert "action_assign" in buttons(chair)
+
+    meetings.hold_meeting(group)
+
+    controls.check_messages(group)

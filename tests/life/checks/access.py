@@ -97,15 +97,26 @@ def check_readers(group, event):
             if rows := revisions.get(marker):
                 is_allowed = any(_may_read(reader, role, row) for row in rows)
             else:
-                is_internal = _is_internal(group.written[marker].form, output)
+                is_internal = _is_internal(group, marker, output)
                 is_allowed = not is_internal or role not in {"external", None}
             assert is_allowed, f"The role {role} may not see {marker} in {output}"
 
 
-def _is_internal(form, output):
+def _is_internal(group, marker, output):
+    form = group.written[marker].form
     if form == "word_comment":  # one on a practice is passed on to its author
         return "has a suggestion for" not in output.text
+    if form == "comment_answer":  # the commenter was sent it, and it is in their data
+        return not _was_sent(group, marker, output)
     return form.startswith(_MEMBERS_ONLY_FORMS)
+
+
+def _was_sent(group, marker, output):
+    return any(
+        "Your comment on" in each.text and marker in each.text
+        for each in group.history
+        if each.reader is output.reader and each is not output
+    )
 
 
 def _may_read(reader, role, row):

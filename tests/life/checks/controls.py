@@ -29,5 +29,7 @@ def check_press(group, button, event):
         text = reply.body.get("text", "")
         if "has already voted" in text:  # the post is shared, and a vote can be changed
             continue
+        if "You already belong to" in text:  # notice of a declined claim isn't redrawn
+            continue
         is_refusal = reply.kind == "ephemeral" and _REFUSAL.search(text)
         assert not is_refusal, f"{button.label} in {key} is refused: {text}"
