@@ -13,7 +13,7 @@ from bot.domain.minutes.notes.actions import read_due
 from bot.domain.minutes.notes.duplicates import keywords
 from bot.domain.minutes.notes.models import MAX_ITEM_LENGTH
 from bot.domain.minutes.notes.prose import NEXT_DATE, split_statements
-from bot.domain.minutes.notes.vocabulary import mentions
+from bot.domain.minutes.notes.vocabulary import PARTICIPLE, mentions
 
 _HANDOVER = r"(?:tak\w+|took|hand\w*) (?:\w+ ){0,3}?over|reassigned"
 CHANGE = (
@@ -25,6 +25,9 @@ _MAX_LINES = 50
 _MAX_DATE_WORDS = 4
 # A later reading of "asked in March" is more likely a day in the past.
 _AHEAD = timedelta(days=270)
+_DONE_ON = re.compile(
+    rf"(?i)(?!expected|planned|promised){PARTICIPLE} [^,;.]*\b(?:on|last) \w+day\W*"
+)
 _WORD = re.compile(r"\w[\w./-]*")
 _STARTS_DATE = re.compile(r"\d|[A-Z]|end|mid|early|next")
 
@@ -36,7 +39,8 @@ def with_hints(
     if not (item.comment and item.numbers) or item.is_done:
         return item
     words = [word.rstrip(".") for word in _WORD.findall(item.comment)[:_MAX_WORDS]]
-    due = _latest_day(words, history.blank.at.date())
+    is_past = _DONE_ON.fullmatch(item.comment) and not mentions(CHANGE, item.comment)
+    due = None if is_past else _latest_day(words, history.blank.at.date())
     known = set(item.outcome.owners)
     known |= {history.cluster_of.get(key, "") for key in known}
     # Beside an action for all clusters, a name says who has finished.

@@ -35,7 +35,7 @@ _NOT_NEEDED = "no longer (?:needed|required|relevant)|(?:is|are|was|were) droppe
 _IS_DROPPED = re.compile(rf"(?i)\W*we drop ([^,;]+)|(.+?){_IS} (?:{_NOT_NEEDED})")
 _PREPOSITION = re.compile(" (?:of|for|from|to|into|in|on|at|with|about) ")
 _PARTICIPLE = re.compile(
-    rf"\b(?:has|have|been|is|are|was|were) ({vocabulary.PARTICIPLE})\b"
+    rf"\b(?:has|have|been|is|are|was|were|s?he) ({vocabulary.PARTICIPLE})\b"
 )
 
 

@@ -405,6 +405,10 @@ def test_any_text_parses_without_error(text):
         ("Action: Send the slides\nOwner: Anna\nDeadline: 26 January", None),
         ("Anna will send the slides by 26 January 2027", None),
         ("Actions\n- Slides, 26 January 2027", None),
+        ("Notes\nDate Selection: They decided to hold the visit on 18 May.", None),
+        ("Notes\nFunding Call: Anna said that the call closes on 30 April.", None),
+        ("We agreed to go on 18 May.", None),
+        ("Agreed minutes of the call on 12 January", HELD_ON),
     ],
 )
 def test_meeting_date_is_not_confused_with_due_date(text, held_on):

@@ -373,6 +373,7 @@ def test_action_that_is_reported_as_done_starts_ticked(group):
         "Anna found a room, done.": True,
         "Anna confirmed that the room has been booked.": True,
         "The room booking is complete. It was cheap.": True,
+        "Anna reported that she booked the room.": True,
         "The room has not been booked.": False,
         "The room hasn't been booked.": False,
         "Nobody has booked the room.": False,
@@ -549,3 +550,10 @@ def test_found_reports_finished_work(group):
     draft = group.preview(3, f"{NOTES}Piet has found a speaker in Graz.").draft
 
     assert [item.numbers for item in draft.to_review if item.selected] == [(4,)]
+
+
+def test_day_of_finished_work_is_no_new_due_date(group):
+    preview = shown(group.preview(2, filled_in(group, "", "Booked it on Friday")))
+
+    assert "Is this finished?" in preview
+    assert "now due" not in preview

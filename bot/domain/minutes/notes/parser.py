@@ -23,7 +23,7 @@ from bot.domain.minutes.notes.models import ParsedNotes, TextKind
 from bot.domain.minutes.notes.participants import attendance_reports
 from bot.domain.minutes.notes.participants.attendance import read_attendance
 from bot.domain.minutes.notes.people import NameRecogniser
-from bot.domain.minutes.notes.prose import split_statements
+from bot.domain.minutes.notes.prose import find_speakers, split_statements
 from bot.domain.minutes.notes.sections import with_sections
 from bot.domain.minutes.notes.template import places
 from bot.domain.minutes.notes.template.filled_in import FilledInReader, written_text
@@ -46,6 +46,7 @@ _MARKED_LINE = (
 )
 _APOLOGIES_WITHOUT_COLON = re.compile(r"[.;] (?:Apologies|Apols)(?= [A-Z])")
 _DEADLINE = r"(?:by|until|due|deadline)\b.{0,20}\d+"
+_PLANNED = "(?:agreed|decided|proposed|suggested) (?:to|that|on)"
 _FREE_TEXT = {Place.TITLE, Place.HEADING, Place.PROSE}
 _STATEMENTS = {Place.PROSE, Place.DECISION}
 _MAX_MESSAGES = 20
@@ -227,6 +228,8 @@ def meeting_date(lines: Sequence[NotesLine], around: date) -> date | None:
     endings = [re.split(r", | [-\u2013|] ", line)[-1] for line in head[:_TITLE_LINES]]
     for line in [*head[:1], *labelled, *short, *filter(DATE.fullmatch, endings)]:
         for match in DATE.finditer(line):
+            if _is_discussion(line[: match.start()]):
+                break
             day_first = re.sub(r"^(\d\d?)[-/](\d\d?)[-/]", r"\1.\2.", match[0])
             for reading in (dates.read(day_first, now), dates.read(match[0], now)):
                 if isinstance(reading, dates.PastDate):
@@ -234,3 +237,8 @@ def meeting_date(lines: Sequence[NotesLine], around: date) -> date | None:
                 if isinstance(reading, dates.ExactDate):
                     return reading.day
     return None
+
+
+def _is_discussion(text: str) -> bool:
+    """Whether a text reports what was said or decided at the meeting."""
+    return bool(find_speakers(text)) or vocabulary.mentions(_PLANNED, text)
