@@ -73,6 +73,11 @@ _COMMANDS = (
             )
         ],
         use_case=documents.get_template,
+        intents=(
+            IntentSpec(
+                Effect.READS, "Send the minutes template[ for {M}]", arguments="[{M}]"
+            ),
+        ),
     ),
     Command(
         "/meeting minutes",

@@ -158,6 +158,8 @@ def read_slots(intent: Intent, line: str, context: Context | None) -> tuple[str,
     """
     if intent.name == "/meeting rsvp" and _names_several_meetings(line, context):
         return "/meeting list", {}  # a reply is to one meeting
+    if intent.name in {"/meeting next", "/meeting show"} and "template" in line.lower():
+        return "/meeting template", _read_slots(intent, line, context)[1]
     first = _ACTION.search(line) if "{A}" in intent.line else None
     if first is None:
         return _read_slots(intent, line, context)

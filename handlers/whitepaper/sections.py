@@ -1,6 +1,8 @@
 """Listeners for the outline, the text of its sections, and comments on them."""
 
+import re
 from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import replace
 from datetime import timedelta
 from functools import partial
@@ -8,6 +10,8 @@ from functools import partial
 from slack_sdk.models.views import View
 
 from bot.domain.common import dates
+from bot.domain.common.errors import NotFoundError
+from bot.domain.common.text import decode_slack
 from bot.domain.whitepaper import Section, SectionState
 from bot.domain.whitepaper.automatic_text.commentary import TABLE
 from bot.domain.whitepaper.models import ANALYSIS, SUMMARY
@@ -30,6 +34,12 @@ from templates.whitepaper import sections as section_views
 from templates.whitepaper.documents import analysis, summaries
 
 _DEFAULT_COMMENT_PERIOD = timedelta(days=14)
+
+# "on the summary", "summary: too long" or "the summary is too long".
+_NAME_AND_COMMENT = re.compile(
+    r"(?is)(?:on )?(?:the )?(?P<name>[^:]{1,80}(?=:)|\w{4,})"
+    r"(?:[:,] ?(?P<comment>.*)|(?P<predicate> .+))?"
+)
 
 
 def bind(on: Router) -> None:
@@ -345,11 +355,22 @@ def check_section(request: Request, _: str, name: str) -> None:
 
 
 def comment_command(request: Request, name: str | int) -> None:
+    try:
+        _open_comment_form(request, name)
+    except NotFoundError:
+        if typed := _NAME_AND_COMMENT.fullmatch(decode_slack(str(name))):
+            text = typed[0] if typed["predicate"] else typed["comment"] or ""
+            with suppress(NotFoundError):  # the first error quotes all that was typed
+                _open_comment_form(request, typed["name"], text)
+                return
+        raise
+
+
+def _open_comment_form(request: Request, name: str | int, text: str = "") -> None:
     view = request.read(comment_service.comment_form_data, name=name)
+    state = request.new_modal_state(view.stored.id)
     request.open_modal(
-        comments.comment_modal(
-            request.new_modal_state(view.stored.id), view.stored, is_late=view.is_late
-        )
+        comments.comment_modal(state, view.stored, is_late=view.is_late, text=text)
     )
 
 

@@ -176,10 +176,10 @@ def _comment(entry: CommentView) -> str:
 
 
 def comment_modal(
-    state: RecordModalState, section: StoredSection, *, is_late: bool
+    state: RecordModalState, section: StoredSection, *, is_late: bool, text: str = ""
 ) -> View:
     """Return the modal for a new comment."""
-    blocks = title_of(section), _LATE if is_late else "", _text_inputs("", "")
+    blocks = title_of(section), _LATE if is_late else "", _text_inputs(text, "")
     return forms.modal(NEW, state, blocks, title="Comment", submit="Send")
 
 

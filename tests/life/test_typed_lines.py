@@ -89,3 +89,20 @@ def test_extension_of_anothers_action_counts_from_its_due_date(group):
     )
 
     assert "17 December" in group.chair.say("one more week for the website").last.reply
+
+
+def test_comment_after_the_sections_name_fills_in_the_form(group):
+    cases = {
+        "on the introduction": "",
+        "introduction: mention rural regions": "mention rural regions",
+        "the introduction should be shorter": "the introduction should be shorter",
+    }
+    for typed, comment in cases.items():
+        view = group.chair.type(f"/whitepaper comment {typed}").client.view
+        assert "Introduction" in str(view), typed
+        assert (read_values(view)["text"] or "") == comment
+        group.chair.close()
+    assert (
+        "fix my name"
+        in group.chair.type("/whitepaper comment please fix my name").last.reply
+    )

@@ -20,6 +20,7 @@ from support.paths import DATA
 # no longer measure how unseen requests fare.
 REQUESTS = json.loads((DATA / "requests.json").read_text("utf-8"))
 ALL_COMMANDS = {name: {"", "new", *HELP.subcommands(name)} for name in HELP.commands}
+ALL_COMMANDS["/meeting"].add("template")  # the help doesn't list it
 LISTS_BY_TOPIC = {
     "/sig search in:decisions": "/decision list",
     "/sig search in:recommendations": "/whitepaper recommendations",
@@ -387,6 +388,8 @@ def outcome(text):
         ),
         ("Sorry, I cannot assist to the meeting of 13 April", "/meeting list"),
         ("I can't come on Monday", "/meeting rsvp M-5 no"),
+        ("send me the minutes template", "/meeting template M-5"),
+        ("I need the template for the minutes of February", "/meeting template M-6"),
         ("Count me in for February and March", "/meeting list"),
         ("I can't attend M-6 and M-7", "/meeting list"),
         ("I can't come in February, see you in March", "/meeting rsvp M-6 no"),
@@ -537,7 +540,7 @@ def test_trained_intents_are_in_catalogue_with_commands():
 
 
 def test_declared_intents_have_training_sentences():
-    follow_from_slots = {"/meeting reply", "/sig pause until"}
+    follow_from_slots = {"/meeting reply", "/meeting template", "/sig pause until"}
 
     assert set(INTENTS) - set(classifier.model().intents) == follow_from_slots
 
