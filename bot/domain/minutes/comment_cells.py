@@ -18,7 +18,7 @@ from bot.domain.minutes.notes.vocabulary import PARTICIPLE, mentions
 _HANDOVER = r"(?:tak\w+|took|hand\w*) (?:\w+ ){0,3}?over|reassigned"
 CHANGE = (
     rf"{_HANDOVER}|postpon\w+|delayed|pushed|slipped|"
-    "extended|moved|new (?:date|deadline)|needs? (?:until|till|more time)"
+    "extended|moved|new (?:date|deadline)|needs? (?:until|till|more time)|try again"
 )
 _MAX_WORDS = 60
 _MAX_LINES = 50

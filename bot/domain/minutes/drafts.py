@@ -411,11 +411,12 @@ class NotesDraft:
 
     @property
     def unmentioned(self) -> dict[int, NotesItem]:
-        """The actions to review that no ticked item or question is about, by index."""
+        """The actions to review that no change or question is about, by index."""
         mentioned = {
             number
             for item in self.items
-            if (item.selected or item.is_asked) and not item.is_decision
+            if not item.is_decision
+            if item.is_asked or (item.selected and not item.is_unchanged)
             for number in (*item.records, *item.choices)
         }
         return {

@@ -14,7 +14,7 @@ from bot.domain.minutes.notes.people import starts_with_verb
 from bot.domain.minutes.notes.prose import split_statements
 from bot.domain.minutes.notes.vocabulary import mentions
 
-_MAX_LINES = 50
+_MAX_LINES = 150
 _APPROVED = "approved|adopted|accepted|confirmed|agreed|ok"
 _WHICH_MINUTES = re.compile(rf"(?i)\b(?:M-\d+|{'|'.join(calendar.month_name[1:])})\b")
 _IN_DOUBT = (
@@ -29,13 +29,14 @@ _IS = r"(?: (?:is|are|was|were|has|have|been|now))*"
 # Each captures the words that say what has been finished or dropped.
 _IS_FINISHED = re.compile(
     rf"(?i)(.+?){_IS} {_FINISHED}(?:\W*$|, )"
-    r"|.*\b(?:has|have) (?:finished|completed) (.+)"
+    r"|.*\b(?:(?:has|have) (?:finished|completed)|(?:finished|completed) the) (.+)"
 )
 _NOT_NEEDED = "no longer (?:needed|required|relevant)|(?:is|are|was|were) dropped"
 _IS_DROPPED = re.compile(rf"(?i)\W*we drop ([^,;]+)|(.+?){_IS} (?:{_NOT_NEEDED})")
 _PREPOSITION = re.compile(" (?:of|for|from|to|into|in|on|at|with|about) ")
 _PARTICIPLE = re.compile(
-    rf"\b(?:has|have|been|is|are|was|were|s?he) ({vocabulary.PARTICIPLE})\b"
+    r"\b(?:has|have|been|is|are|was|were|(?P<subject>s?he|[A-ZÀ-Þ]\w+))"
+    rf" (?P<verb>{vocabulary.PARTICIPLE})\b"
 )
 
 
@@ -51,7 +52,7 @@ def approves(text: str, minutes: Approval) -> bool:
 
 def finished_actions(text: str, actions: Sequence[NotesItem]) -> Iterator[NotesItem]:
     """Yield the actions that notes plainly report as done."""
-    for sentence in _firm_sentences(text, f"{_FINISHED}|{_PARTICIPLE.pattern}"):
+    for sentence in _firm_sentences(text, f"{_FINISHED}|{vocabulary.PARTICIPLE}"):
         yield from _only([a for a in actions if _finishes(sentence, a.outcome.text)])
 
 
@@ -80,9 +81,13 @@ def _finishes(sentence: str, task: str) -> bool:
     shared = len(subject & keywords(report[0] if report else sentence))
     is_named = shared * 2 > len(subject)
     for participle in _PARTICIPLE.finditer(sentence):
-        form = vocabulary.IRREGULAR.get(participle[1], participle[1])
+        form = vocabulary.IRREGULAR.get(participle["verb"], participle["verb"])
         if form.startswith(verb.lower()):
-            return is_named or _names(sentence[participle.end() :], task)
+            result = sentence[participle.end() :].partition(",")[0]
+            # "Anna updated the group on the website" doesn't update the website.
+            if participle["subject"]:
+                is_named &= _names(_PREPOSITION.split(result)[0], task)
+            return is_named or _names(result, task)
     return is_named and bool(report)
 
 

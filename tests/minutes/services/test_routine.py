@@ -374,6 +374,10 @@ def test_action_that_is_reported_as_done_starts_ticked(group):
         "Anna confirmed that the room has been booked.": True,
         "The room booking is complete. It was cheap.": True,
         "Anna reported that she booked the room.": True,
+        "Anna booked the room on Monday.": True,
+        "Venue: Anna and Piet completed the room booking.": True,
+        "Anna booked a table in the room.": False,
+        "Anna visited the room.": False,
         "The room has not been booked.": False,
         "The room hasn't been booked.": False,
         "Nobody has booked the room.": False,
@@ -557,3 +561,30 @@ def test_day_of_finished_work_is_no_new_due_date(group):
 
     assert "Is this finished?" in preview
     assert "now due" not in preview
+
+
+def test_new_attempt_by_a_date_is_a_postponement(group):
+    text = f"{NOTES}Anna has not yet got the room and will try again by May 12."
+
+    assert "Is this now due on 12 May" in shown(group.preview(2, text))
+
+
+def test_terse_report_ticks_an_action_with_a_longer_title(group):
+    group.save(2, "Action: Piet to find a speaker for the MDR webinar")
+
+    draft = group.preview(3, f"{NOTES}Actions\n- Piet found a speaker, done").draft
+
+    assert not draft.items
+    assert [item.numbers for item in draft.to_review if item.selected] == [(4,)]
+
+
+def test_action_that_a_line_is_linked_to_can_still_be_ticked_as_done(group):
+    token = group.preview(2, f"{NOTES}Actions\n- logos all in").draft.token
+
+    view = group.do(drafts.choose_link, token=token, index=0, number=2)
+
+    (at,) = (at for at, item in view.draft.unmentioned.items() if item.is_copy)
+    group.confirm(view, {at: True})
+    assert list(group.statuses()) == ["open", "done", "done"]
+    group.undo(2)
+    assert set(group.statuses()) == {"open"}
