@@ -26,6 +26,7 @@ _REVISIONS = """
         ) AS has_consent
     FROM practice_revision r JOIN practice p ON p.id = r.practice_id
 """
+_OWN_SECTIONS = "SELECT body FROM section_revision WHERE author_id = :person"
 _NAMED = """
     SELECT person_id FROM consent
     WHERE attribution = 'name_and_organisation' AND withdrawn_on IS NULL
@@ -108,6 +109,10 @@ def _is_internal(group, marker, output):
         return "has a suggestion for" not in output.text
     if form == "comment_answer":  # the commenter was sent it, and it is in their data
         return not _was_sent(group, marker, output)
+    if "my-data.json" in output.file_texts:  # it has the revisions that they saved
+        saved = group.bot.values(_OWN_SECTIONS, person=output.reader.id)
+        if any(marker in body for body in saved):
+            return False
     return form.startswith(_MEMBERS_ONLY_FORMS)
 
 
