@@ -160,9 +160,6 @@ ADAPTERS = sorted((ROOT / "bot/compat/adapters").glob("[!_]*.py"))
 UNUSED_ARGUMENTS = {
     "paper_import.draft_with_edits(purposes)",  # the text has every edit
     "paper_import.reimport_of(purposes)",
-    "search.index_group(sig_id)",  # everything that has changed is indexed
-    "search.index_practice(is_new)",
-    "waiting.replan_digests(work)",  # the plan doesn't depend on pauses
 }
 
 

@@ -292,9 +292,21 @@ def reminders(db):
             yield "count_unanswered", count(session, 1, 1, recipient=to, since=since)
 
 
+def digests(db):
+    released_calls_later.support("live_meeting:make_meeting_group")(db, meeting=False)
+    unit_of_work = old("bot.services.group.unit_of_work:UnitOfWork")
+    for _ in range(2):
+        with db.begin() as session:
+            (sig,) = old("storage.group.sigs:all_sigs")(session)
+            work = unit_of_work(session=session, sig=sig, now=NOW)
+            old("bot.services.actions.jobs:replan_digests")(work)
+        planned = sql(db, "SELECT recipient FROM outbox WHERE kind LIKE '%digest'")
+        yield "replan_digests", sorted(recipient for (recipient,) in planned)
+
+
 PARTS = {
     "0.1": [first_release],
-    "0.2": [second_release, reminders],
+    "0.2": [second_release, reminders, digests],
     **released_calls_later.PARTS,
 }
 

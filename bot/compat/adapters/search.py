@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import date
 
 import sqlalchemy as sa
-from sqlmodel import Session
+from sqlmodel import Session, col
 
 from bot.domain.common.clock import Clock, system_clock
 from bot.domain.common.words import SearchQuery, Span, excerpt, parse_query, words_of
@@ -32,7 +32,8 @@ from storage.group import networks as network_rows
 from storage.group import themes as theme_rows
 from storage.overview.search import indexing
 from storage.overview.search.queries import Searcher
-from storage.tables.search import DOCUMENT
+from storage.tables import PracticeRow
+from storage.tables.search import DOCUMENT, QUEUE
 from templates.common.messages import Post
 from templates.overview import search as search_views
 from templates.overview.conversation import clarification
@@ -80,14 +81,23 @@ def search_practices(
 def index_practice(
     session: Session, practice: Practice, *, is_new: bool = False
 ) -> None:
-    """Bring the index up to date; triggers have already queued the change."""
-    index_group(session, practice.sig_id)
+    """Index a practice again, or a new one, which a trigger has already queued."""
+    if not is_new:
+        _queue(session, col(PracticeRow.id) == practice.id)
+    indexing.refresh(session)
 
 
 def index_group(session: Session, sig_id: int) -> None:
-    """Bring the index up to date; triggers have already queued the changes."""
-    session.flush()
+    """Index all of a group's practices again."""
+    _queue(session, col(PracticeRow.sig_id) == sig_id)
     indexing.refresh(session)
+
+
+def _queue(session: Session, condition: sa.ColumnElement[bool]) -> None:
+    session.flush()
+    source = sa.literal(RecordKind.PRACTICE.value)
+    rows = sa.select(source, col(PracticeRow.id)).where(condition)
+    session.connection().execute(QUEUE.insert().from_select([*QUEUE.c], rows))
 
 
 def labels_of(session: Session, sig_id: int) -> PracticeLabels:

@@ -21,6 +21,7 @@ from bot.domain.waiting.models import OpenRequest, RequestRecord, Waiting
 from bot.domain.waiting.policy import DIGEST_INTERVAL, PAUSE
 from bot.domain.whitepaper import Section
 from bot.domain.whitepaper.comments import CommentPeriod
+from bot.services.actions import jobs as action_jobs
 from bot.services.group.callers import Caller
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
 from bot.services.meetings.lookup import seats_of
@@ -28,6 +29,7 @@ from bot.services.waiting import queries as waiting_queries
 from storage import polls as poll_rows
 from storage import recommendations as recommendation_rows
 from storage.common.conditions import After
+from storage.common.outbox_plans import apply_plan
 from storage.group import members as member_rows
 from storage.group import unanswered
 from storage.group.unanswered import count_since_active
@@ -132,7 +134,9 @@ def is_paused(
 
 
 def replan_digests(work: UnitOfWork) -> None:
-    """Do nothing: a pause now takes effect when a digest is due, not in its plan."""
+    """Plan the group's digests. A pause now takes effect when a digest is due."""
+    plan = action_jobs._digests(work, action_jobs._reachable(work))
+    apply_plan(work.session, plan)
 
 
 def digest_actions(

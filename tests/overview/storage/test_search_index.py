@@ -5,6 +5,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
+from bot.compat.adapters import search as released
 from bot.domain.common.permissions import Role
 from bot.services.overview.search import refresh_index, search
 from storage import migrate
@@ -67,6 +68,24 @@ def test_imported_text_is_found_immediately(database, sig, chair):
 
     assert find_refs(database, chair, "beehives") == ["P-1"]
     assert find_refs(database, chair, "digital prescriptions 97 beehives") == ["P-1"]
+
+
+def test_released_calls_index_what_was_never_queued(database, sig, chair):
+    def retitle(title):
+        run(database, f"UPDATE practice_revision SET title = '{title}' WHERE id = 1")  # noqa: S608
+        run(database, "DELETE FROM search_queue")
+
+    (hit,) = search(database, lambda: NOW, chair, words="P-1").hits
+    retitle("Beehives")
+    for sig_id, expected in (sig.id + 1, []), (sig.id, ["P-1"]):
+        with database.begin() as session:
+            released.index_group(session, sig_id)
+        assert find_refs(database, chair, "beehives") == expected
+
+    retitle("Orchards")
+    with database.begin() as session:
+        released.index_practice(session, hit.record.practice)
+    assert find_refs(database, chair, "orchards") == ["P-1"]
 
 
 def test_edited_practice_keeps_its_rank(database, sig, chair):
