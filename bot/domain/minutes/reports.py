@@ -38,6 +38,11 @@ _PARTICIPLE = re.compile(
     r"\b(?:has|have|been|is|are|was|were|(?P<subject>s?he|[A-ZÀ-Þ]\w+))"
     rf" (?P<verb>{vocabulary.PARTICIPLE})\b"
 )
+# Before a word in lower case, so not the day in "3 May".
+_QUANTITY = re.compile(
+    r"(?<!all )\b(?i:\d+|one|two|three|four|five|six|seven|eight|most|several|few)"
+    r"(?= [a-z])(?! day| week| month)"
+)
 
 
 def approves(text: str, minutes: Approval) -> bool:
@@ -71,6 +76,8 @@ def _only(found: list[NotesItem]) -> list[NotesItem]:
 
 def _finishes(sentence: str, task: str) -> bool:
     """Whether a sentence is like "The list is done" or "It has been drafted"."""
+    if _is_partial(sentence, task):
+        return False
     report = _IS_FINISHED.match(sentence)
     if report and _names(report[1] or report[2], task):
         return True
@@ -88,7 +95,21 @@ def _finishes(sentence: str, task: str) -> bool:
             if participle["subject"]:
                 is_named &= _names(_PREPOSITION.split(result)[0], task)
             return is_named or _names(result, task)
+    if report and report[2]:  # "the outline of the summary" isn't the summary
+        is_named &= bool(_stems(report[2].partition(" of ")[0]) & _stems(task))
     return is_named and bool(report)
+
+
+def _is_partial(sentence: str, task: str) -> bool:
+    """Whether a report is provisional, or has another quantity than the task."""
+    wanted = _quantities(task)
+    is_counted = bool(wanted) or mentions("all|each|every", task)
+    differs = is_counted and bool(_quantities(sentence) - wanted)
+    return differs or mentions("so far", sentence)
+
+
+def _quantities(text: str) -> set[str]:
+    return {word.lower() for word in _QUANTITY.findall(text)}
 
 
 def _names(phrase: str, task: str) -> bool:

@@ -1,0 +1,31 @@
+"""Only a report on the whole of a task finishes it."""
+
+import pytest
+
+from bot.domain.minutes import reports
+
+_LOGOS = "Collect logos from all clusters"
+_SPEAKERS = "Find three speakers for the webinar"
+
+
+@pytest.mark.parametrize(
+    ("task", "sentence", "is_finished"),
+    [
+        (_LOGOS, "Anna collected logos from all clusters.", True),
+        (_LOGOS, "Anna collected logos from all 7 clusters on 3 May.", True),
+        (_LOGOS, "Anna collected logos from the clusters two weeks ago.", True),
+        (_LOGOS, "Anna collected logos from three clusters.", False),
+        (_LOGOS, "Anna collected logos from 4 of the 7 clusters.", False),
+        (_LOGOS, "Logos have been collected from most clusters.", False),
+        (_SPEAKERS, "Anna found three speakers for the webinar.", True),
+        (_SPEAKERS, "Anna found two speakers for the webinar.", False),
+        ("Send the survey", "Anna sent the survey to 40 members.", True),
+        ("Send the survey", "Anna sent the survey to the board so far.", False),
+        ("Draft the introduction", "Anna finished the introduction.", True),
+        ("Draft the introduction", "Anna has finished work on the introduction.", True),
+        ("Draft the summary", "Anna finished the outline of the summary.", False),
+        ("Translate the flyer", "Anna finished the translation of the flyer.", True),
+    ],
+)
+def test_partial_progress_does_not_finish_a_task(task, sentence, is_finished):
+    assert reports._finishes(sentence, task) == is_finished
