@@ -47,10 +47,13 @@ def listing(
     filters: PracticeFilters,
     *,
     total: int,
-    themes: Mapping[str, str] | None = None,  # noqa: ARG001 - a released argument
+    themes: Mapping[str, str] | None = None,
     offset: int = 0,
 ) -> Post:
-    """List one page of the filtered practices; ``total`` is the unfiltered count."""
+    """List one page of the filtered practices; ``total`` is the unfiltered count.
+
+    With ``themes``, the labels by slug, each row also names the practice's themes.
+    """
     criteria = truncate(mrkdwn("; ".join(filters.phrases)), _TITLE_LIMIT)
     count = len(practices)
     if not practices and not criteria:
@@ -65,7 +68,7 @@ def listing(
     page = pagination.ListPage(practices, offset)
     scope = f" of {total}: {criteria}" if criteria else ""
     head = f"*{formatting.practice_count(count)}*{scope}{page.range_text}."
-    rows = [_row(practice) for practice in page.entries]
+    rows = [_row(practice, themes) for practice in page.entries]
     paging = page.buttons(
         "practice",
         lambda start: json.dumps({"f": filters.text, "o": start}, ensure_ascii=False),
@@ -108,8 +111,12 @@ def suggestion(practice: Practice | None, *, waiting: int) -> Post:
     return paragraph(text, practice_buttons.read(practice))
 
 
-def _row(practice: Practice) -> SectionBlock:
-    return section(_line(practice), practice_buttons.open_button(practice))
+def _row(practice: Practice, themes: Mapping[str, str] | None) -> SectionBlock:
+    lines = [_line(practice)]
+    if themes is not None and practice.content.themes:
+        labels = ", ".join(themes.get(slug, slug) for slug in practice.content.themes)
+        lines.append(truncate(mrkdwn(labels), _TITLE_LIMIT))
+    return section("\n".join(lines), practice_buttons.open_button(practice))
 
 
 def _line(practice: Practice) -> str:

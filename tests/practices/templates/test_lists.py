@@ -42,10 +42,20 @@ WORST = make_content(
 )
 
 
-def render_list(practices, filters=None, *, offset=0):
+def render_list(practices, filters=None, *, offset=0, themes=THEMES):
     return practice_lists.listing(
-        practices, filters or PracticeFilters(), total=99, themes=THEMES, offset=offset
+        practices, filters or PracticeFilters(), total=99, themes=themes, offset=offset
     )
+
+
+def test_rows_name_themes_only_if_their_labels_are_given():
+    practices = [make_practice(content=WORST)]
+    label = THEMES[WORST.themes[0]]
+
+    plain = render_list(practices, themes=None)
+
+    assert label in decode_slack(render_list(practices).blocks[1].text.text)
+    assert label not in decode_slack(plain.blocks[1].text.text)
 
 
 @pytest.mark.parametrize("count", [0, 1, 10, 11, 200])
@@ -104,7 +114,7 @@ def test_heading_shows_count_and_filters():
 def test_draft_row_has_continue_button():
     draft = make_practice(number=None, status=PracticeStatus.DRAFT)
 
-    row = render_list([draft]).blocks[1].to_dict()
+    row = render_list([draft], themes=None).blocks[1].to_dict()
 
     assert row["accessory"]["text"]["text"] == "Continue"
     assert row["text"]["text"].endswith("Estonia, a draft)")
