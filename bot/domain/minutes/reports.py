@@ -38,6 +38,7 @@ _PARTICIPLE = re.compile(
     r"\b(?:has|have|been|is|are|was|were|(?P<subject>s?he|[A-ZÀ-Þ]\w+))"
     rf" (?P<verb>{vocabulary.PARTICIPLE})\b"
 )
+_ALL = "all|each|every"
 # Before a word in lower case, so not the day in "3 May".
 _QUANTITY = re.compile(
     r"(?<!all )\b(?i:\d+|one|two|three|four|five|six|seven|eight|most|several|few)"
@@ -90,7 +91,7 @@ def _finishes(sentence: str, task: str) -> bool:
     for participle in _PARTICIPLE.finditer(sentence):
         form = vocabulary.IRREGULAR.get(participle["verb"], participle["verb"])
         if form.startswith(verb.lower()):
-            result = sentence[participle.end() :].partition(",")[0]
+            result = re.split(",| and ", sentence[participle.end() :])[0]
             # "Anna updated the group on the website" doesn't update the website.
             if participle["subject"]:
                 is_named &= _names(_PREPOSITION.split(result)[0], task)
@@ -103,8 +104,9 @@ def _finishes(sentence: str, task: str) -> bool:
 def _is_partial(sentence: str, task: str) -> bool:
     """Whether a report is provisional, or has another quantity than the task."""
     wanted = _quantities(task)
-    is_counted = bool(wanted) or mentions("all|each|every", task)
-    differs = is_counted and bool(_quantities(sentence) - wanted)
+    reported = _quantities(sentence)
+    is_short_of_all = mentions(_ALL, task) and not mentions(_ALL, sentence)
+    differs = bool(reported) and (is_short_of_all or not wanted <= reported)
     return differs or mentions("so far", sentence)
 
 

@@ -19,6 +19,17 @@ _SPEAKERS = "Find three speakers for the webinar"
         (_LOGOS, "Logos have been collected from most clusters.", False),
         (_SPEAKERS, "Anna found three speakers for the webinar.", True),
         (_SPEAKERS, "Anna found two speakers for the webinar.", False),
+        (
+            "Send the survey to 20 hospitals",
+            "Anna sent the survey to 20 hospitals and has received eight answers.",
+            True,
+        ),
+        (_LOGOS, "Anna collected logos from all clusters, and two photos.", True),
+        (
+            "Check if the budget can pay for translation",
+            "Eva checked the budget and confirmed it can pay for translation.",
+            True,
+        ),
         ("Send the survey", "Anna sent the survey to 40 members.", True),
         ("Send the survey", "Anna sent the survey to the board so far.", False),
         ("Draft the introduction", "Anna finished the introduction.", True),

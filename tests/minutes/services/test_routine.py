@@ -6,7 +6,8 @@ import pytest
 
 from bot.domain.minutes.answers import WHO_CAME
 from bot.domain.minutes.drafts import FIRST_TO_REVIEW
-from bot.services.minutes.notes import drafts
+from bot.services.minutes.notes import answers, drafts
+from templates.minutes import document
 
 from support.databases import stored
 from support.meetings.monthly_minutes import (
@@ -17,6 +18,7 @@ from support.meetings.monthly_minutes import (
     table,
     write,
 )
+from support.meetings.saved_notes import NAMES
 
 pytestmark = pytest.mark.extended
 
@@ -63,6 +65,10 @@ def test_members_tasks_and_agreements_are_ticked(group):
         "Piet could write the note by 3 May.": [],
         "Piet should write the note by 3 May, maybe.": [],
         "Action: Survey Launch: Send the survey. (Piet)": ["Send the survey"],
+        "Action: Survey launch: Send the survey. (Piet)": ["Send the survey"],
+        "Action: Survey for nurses: Send the survey. (Piet)": [
+            "Survey for nurses: Send the survey"
+        ],
         "Piet suggested a van, and everyone agreed.": [
             "Piet suggested a van, and everyone agreed"
         ],
@@ -516,6 +522,26 @@ def test_progress_report_in_a_list_of_actions_is_no_new_action(group):
         "Piet has to call the printer": 1,
         "Piet has agreed to call the printer": 1,
         "Piet has called, and will order the flyer": 1,
+        "Piet drafted the survey for buyers and shared it last week.": 0,
+        "Piet got one quote for translating the survey, waiting for the second.": 0,
+        "Survey: Piet sent it to the board.": 0,
+        "Piet is still waiting for an offer": 0,
+        "We discussed Anna's summary of the EU procurement rules, not finished yet": 0,
+        "Contact list: no news from Piet.": 0,
+        "Contact list not done yet, sorry.": 0,
+        "Tender templates: still one region missing.": 0,
+        "Piet offered to call the printer": 1,
+        "Piet volunteered for the flyer": 1,
+        "Piet called the printer and will order the flyer": 1,
+        "Piet sent the draft, please comment": 1,
+        "Piet read chapter 2": 1,
+        "Piet send the flyer": 1,
+        "Piet: revised budget": 1,
+        "Piet revised budget by 3 May": 1,
+        "Contact the printer, no news so far": 1,
+        "Ask why the logo is still missing": 1,
+        "flyer still to be printed": 1,
+        "Revised budget for the fair": 1,
     }
     for line, count in cases.items():
         items = group.preview(2, f"{NOTES}Actions\n- {line}").draft.items
@@ -546,6 +572,30 @@ def test_handover_from_one_owner_keeps_the_other(group, ending, owners):
 
     hinted = preview.draft.items[0].hinted.owners
     assert (hinted[0], len(hinted)) == (PIET, owners)
+
+
+def test_work_reported_under_actions_is_done_without_a_question(group):
+    group.save(2, "Action: Piet to draft the survey for hospital buyers")
+    report = "Piet drafted the survey for hospital buyers and shared it last week."
+
+    view = group.preview(3, f"{NOTES}Actions\n- {report}")
+
+    assert not view.draft.items
+    group.confirm(view)
+    assert list(group.statuses())[-1] == "done"
+
+
+def test_open_question_about_a_handover_can_be_answered_after_saving(group):
+    text = f"{NOTES}Piet takes over the room, new deadline 4 June."
+    group.confirm(group.reply(group.preview(2, text), "yes"))
+    options = {"names": NAMES, "compose": document.compose}
+    revision = group.record(2).revision
+
+    draft = group.do(answers.resume, number=2, revision=revision, **options)
+    group.confirm(group.reply(group.do(drafts.store, draft=draft), "yes"))
+
+    room, *logos = group.actions()
+    assert (room.owner, room.due_on, len(logos)) == (PIET, date(2027, 6, 4), 2)
 
 
 def test_found_reports_finished_work(group):

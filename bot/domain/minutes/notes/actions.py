@@ -327,10 +327,9 @@ def as_sentence(text: str) -> str:
 def _without_label(text: str) -> str:
     """Drop a label that the task repeats, as in "Flyer: Prepare a flyer"."""
     label, _, task = text.partition(": ")
-    # Teams makes up a label for each task, such as "Survey Launch".
-    is_recap = (
-        label.istitle() and label.replace(" ", "").isalpha() and task[:1].isupper()
-    )
+    # Teams makes up a label for each task, such as "Survey Launch" or "Survey launch".
+    is_title = label.istitle() or (label[:1].isupper() and label.count(" ") == 1)
+    is_recap = is_title and label.replace(" ", "").isalpha() and task[:1].isupper()
     if is_recap and keywords(label) & keywords(task):
         return task
     words = set(name_words(label))

@@ -36,7 +36,7 @@ from bot.domain.minutes.notes.models import (
     ProposedAction,
     ProposedDecision,
 )
-from bot.domain.minutes.notes.people import starts_with_verb
+from bot.domain.minutes.notes.people import NameRecogniser, starts_with_verb
 from bot.domain.minutes.notes.sections import ATTENDANCE, NotesSection
 from bot.domain.minutes.notes.statuses import UNCLEAR, may_close, status_of, with_status
 from bot.domain.minutes.notes.template.action_lines import read_tasks, with_topic
@@ -50,9 +50,6 @@ _VOTED = f"{vote_words.VOTE}|{vote_words.PROPOSAL}|resolved|carried"
 _MAX_PARAGRAPH = 2000  # it is read again for each owner beneath it
 _MAX_STATUS_WORDS = 3
 _NEW_DEADLINE = rf"\b(?:{vocabulary.DUE} ?:?|(?:forward|over) (?:to|until)(?= \d)) "
-_HAS_DONE = re.compile(
-    rf"(?:\w+ ){{1,3}}ha(?:s|ve) (?:now |already )?{vocabulary.PARTICIPLE}\b"
-)
 _OLD_ACTION = rf"{vocabulary.ACTION}\b"
 
 
@@ -351,7 +348,9 @@ class ItemCollector:
                 map(self._reader.people.is_known, action.owners)
             )
         is_owned = section in _ACTION_LISTS and action.owners
-        is_report = section is NotesSection.ACTIONS and _is_owners_report(actions, line)
+        is_report = section is NotesSection.ACTIONS and _is_report(
+            actions, line, self._reader.people
+        )
         if is_report or (is_prose and not is_owned):
             self._guess(line)
         elif section is NotesSection.DECISIONS or (
@@ -561,13 +560,17 @@ def _entries_of(line: NotesLine, section: NotesSection) -> list[NotesLine]:
     return [line]
 
 
-def _is_owners_report(actions: Sequence[ProposedAction], line: NotesLine) -> bool:
-    """Whether an entry is like "Anna has sent it", with no number, status or task."""
+def _is_report(
+    actions: Sequence[ProposedAction], line: NotesLine, people: NameRecogniser
+) -> bool:
+    """Whether an entry is like "Anna sent it", with no number, status or deadline."""
     action, *others = actions
     has_status = action.remark or line.checked is not None
-    if others or action.number or has_status or not action.owners:
+    if others or action.number or has_status or action.due:
         return False
-    return bool(_HAS_DONE.match(line.text)) and prose.reports_progress(line.text)
+    if prose.reports_work(line.text, people):
+        return True
+    return not action.owners and prose.reports_delay(line.text)
 
 
 def _as_offered(action: ProposedAction) -> ProposedAction:

@@ -60,6 +60,18 @@ _PROGRESS = (
     r"(?= (?!(?:still )?(?:to|due|needed|required)\b))"
     r"|not (?:yet|done|ready|\w+ed|\w+ yet)"
 )
+_WORK = re.compile(
+    r"(?:[^:]{1,60}: )?(?P<subject>(?:\w+ ){1,3}?)(?:(?:now|already|also) )?"
+    rf"(?:ha(?:s|ve) (?:now |already )?{vocabulary.PARTICIPLE}|(?:is|are) still \w+ing"
+    rf"|\w+[^e]ed|got|did|wrote|met|spoke|{'|'.join(vocabulary.IRREGULAR)})\b"
+)
+_NEW_WORK = f"{vocabulary.UNDERTAKING}|please|promised|assigned|tasked"
+_NO_PROGRESS = (
+    "no (?:news|update|progress)|not (?:yet )?(?:done|finished|ready|started)"
+)
+_DELAY = rf"{_NO_PROGRESS}|so far|still (?!to|need|requir)\w+"
+# Its subject may begin with a word that is also a verb, as "Contact list" does.
+_SUBJECT_DELAYED = rf"^\w+ \w+:? (?:still )?(?:{_NO_PROGRESS})"
 _NEW_TIME = re.compile(
     rf"(?i)\b{_RESCHEDULED} .*?\b(?:to|until) (.+?)(?: because |\.?$)"
 )
@@ -171,6 +183,21 @@ def reports_progress(text: str) -> bool:
     """Whether a list entry such as "the page is live" only says how things stand."""
     is_report = vocabulary.mentions(_PROGRESS, text[:_MAX_SUBJECT])
     return is_report and not (starts_with_verb(text) or _ASSIGNS.search(text))
+
+
+def reports_work(text: str, people: NameRecogniser) -> bool:
+    """Whether a list entry only says what a member did, as in "Anna sent it"."""
+    match = _WORK.match(text)
+    if match is None or _ASSIGNS.search(text) or vocabulary.mentions(_NEW_WORK, text):
+        return False
+    subject = match["subject"].strip()
+    return subject.lower() in {"we", "everyone"} or people.are_members(subject)
+
+
+def reports_delay(text: str) -> bool:
+    """Whether a list entry is like "Flyer: no news" or "Logos: still one missing"."""
+    words = _SUBJECT_DELAYED if starts_with_verb(text) else _DELAY
+    return vocabulary.mentions(words, text) and not _ASSIGNS.search(text)
 
 
 def find_new_time(text: str) -> str:

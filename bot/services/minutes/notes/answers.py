@@ -68,4 +68,5 @@ def resume(
     draft = parser.read(work, saved.text, names=names, held=number, part=0)
     draft = resends.with_correction(work, draft, names, compose)
     draft = routine.with_questions(work, draft, names)
+    draft = routine.with_unanswered_changes(work, draft, saved)
     return replace(draft, file_name=saved.file_name, resolves={})

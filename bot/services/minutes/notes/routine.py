@@ -69,6 +69,22 @@ def with_questions(
     return _with_dropped(work, _with_changes(work, draft, items, names), items)
 
 
+def with_unanswered_changes(
+    work: UserUnitOfWork, draft: NotesDraft, saved: NotesDraft
+) -> NotesDraft:
+    """Ask again about the postponements and handovers that were saved unanswered."""
+    from_prose = (item for item in saved.items if item.comment and not item.entry)
+    rows = [
+        item
+        for item in from_prose
+        if item.is_asked and draft.actions.isdisjoint(item.numbers)
+    ]
+    if not rows:
+        return draft
+    own, _ = _described(work, draft, rows)
+    return _with_asked(draft, own.items)
+
+
 def with_finished(draft: NotesDraft) -> NotesDraft:
     """Make an item of each action that has been ticked as done."""
     done = [item for item in draft.unmentioned.values() if item.selected]
@@ -153,7 +169,10 @@ def _with_changes(
         work, own, owners.index_of(work, names), history
     )
     hinted = (questions.with_questions(item, {}) for item in own.items)
-    asked = [item for item in hinted if item.is_asked]
+    return _with_asked(draft, [item for item in hinted if item.is_asked])
+
+
+def _with_asked(draft: NotesDraft, asked: Sequence[NotesItem]) -> NotesDraft:
     others = (_unless_asked(item, asked) for item in draft.items)
     return replace(draft, items=(*asked, *filter(None, others)))
 
