@@ -213,7 +213,7 @@ _COMMANDS = (
             IntentSpec(Effect.READS, "Pause your reminders"),
             IntentSpec(
                 Effect.CHANGES,
-                "Pause your reminders until {when}",
+                "Pause your reminders from today until {when}",
                 arguments="until {when}",
                 name="/sig pause until",
             ),

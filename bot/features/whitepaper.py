@@ -199,7 +199,7 @@ _COMMANDS = (
         wordings=[
             Wording("send, share, circulate, open, ask", _FOR_COMMENTS),
             Wording("request comments, request feedback, invite comments"),
-            Wording("comments", "until "),
+            Wording("comments", "until ", after="open"),
         ],
         use_case=comment_service.open_period,
         help="request comments from the members; you can add a deadline",

@@ -99,6 +99,10 @@ _NEXT_ACTION = re.compile(
     re.IGNORECASE,
 )
 _CONJUNCTION = re.compile(r",? (?:and|n?or|&) (?:[io]n )?")
+_REMIND_ME_WHEN = re.compile(
+    r"(?i)\bremind me (?:on|by) (?P<when>[^,]{1,30}?) to (?P<task>.+)"
+)
+_DAYS_OF_ONE_MONTH = re.compile(r"\b(\d\d?(?:, \d\d?)* (?:and|or) \d\d?) ([A-Z]\w+)")
 _LENGTH = re.compile(
     r"^(?!.*\b(?:by|later|earlier|longer|shorter|more)\b)"
     r".*\b(?:make|only|lasts?|long|length|duration|shorten|extend)\b"
@@ -160,6 +164,8 @@ def read_slots(intent: Intent, line: str, context: Context | None) -> tuple[str,
         return "/meeting list", {}  # a reply is to one meeting
     if intent.name in {"/meeting next", "/meeting show"} and "template" in line.lower():
         return "/meeting template", _read_slots(intent, line, context)[1]
+    if intent.name == "/action …":
+        line = _with_deadline_last(line)
     first = _ACTION.search(line) if "{A}" in intent.line else None
     if first is None:
         return _read_slots(intent, line, context)
@@ -177,6 +183,15 @@ def read_slots(intent: Intent, line: str, context: Context | None) -> tuple[str,
     if others or may_continue(unread, is_date="{when}" in intent.line):
         return "/action list", {}  # never offer to change only some of those named
     return name, values | {"A": actions}
+
+
+def _with_deadline_last(line: str) -> str:
+    """Reword "remind me on 3 May to…", whose date the tagger takes for the task."""
+    match = _REMIND_ME_WHEN.search(line)
+    if match is None or slots.find_dates(slots.in_english(match["task"])):
+        return line
+    is_date = slots.find_dates(slots.in_english(match["when"]))
+    return f"remind me to {match['task']} by {match['when']}" if is_date else line
 
 
 def _names_several_meetings(line: str, context: Context | None) -> bool:
@@ -484,6 +499,10 @@ def _time_slots(
 
 def _proposed_times(english: str, context: Context | None) -> str:
     """Return a poll's options, if there are several days and each has its time."""
+    time = slots.find_time(english)
+    if time and (listed := _DAYS_OF_ONE_MONTH.search(english)):
+        numbers = re.findall(r"\d+", listed[1])
+        english = " ".join(f"{number} {listed[2]} at {time}" for number in numbers)
     days = slots.find_dates(english)
     ends = [*(day.start() for day in days[1:]), len(english)]
     options = [

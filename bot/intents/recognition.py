@@ -57,7 +57,7 @@ _NEGATED = re.compile(
     r"|odwo|absag|lösch|veröff)",
     re.IGNORECASE,
 )
-_NOT_SUBMITTED = re.compile(
+NOT_SUBMITTED = re.compile(
     r"(?i)(?:who|which clusters?) (?:still )?(?:has|have|did) ?(?:still )?n.?t "
     r"(?:yet )?(?:submit|share|contribute)\w*"
     r"(?: (?:a|any\w*|their|good|best|practices?|yet))*\W*"
@@ -66,6 +66,17 @@ _REMIND = re.compile(
     r"(?i:(?:can you |could you )?(?:please )?(?:remind|chase|nudge)(?: to)?) "
     r"(?!.*\b(?:meeting|M-\d+|reply|to)\b)"
     r"((?:[A-Z]|<@|.*\b(?:overdue|late|actions?)\b)[^?]*)\??"
+)
+_REMIND_OTHERS = re.compile(
+    r"(?i)\b(?:remind|chase|nudge) (?!me\b|again\b)(?-i:[A-Z<@]\D)"
+)
+_UNFINISHED = re.compile(
+    r"(?i)(?:\b(?:half|almost|nearly|partly|partially|not)|n['\u2019]t)[ -]"
+    r"(?:\w+ )?(?:done|finished|completed?|ready)\b"
+)
+_TEMPLATE = re.compile(
+    r"(?i)\b(?:form|file|doc|document) (?:for|to) (?:tak|writ|fill)\w+ "
+    r"(?:\w+ ){,3}?(?:minutes|notes)\b"
 )
 _BALLOT = re.compile(r"\b(?:poll|survey|vote)\b")
 _PROMISE = re.compile(
@@ -97,6 +108,12 @@ _CLAUSE_END = re.compile(r"(?<=\?) |[.!,;] ")
 # Higher than for a whole request, because the other clauses are ignored.
 _CLAUSE_THRESHOLD = 0.8
 _DONE_BY_TITLE = "/action done …"
+_DENIED_BY = {
+    "/action done": _UNFINISHED,
+    _DONE_BY_TITLE: _UNFINISHED,
+    "/action snooze": _REMIND_OTHERS,
+    "/practice accept": _REFUSAL,
+}
 _BY_TITLE = (
     *("/action done", "/action show", "/action take", "/action due"),
     *("/action assign", "/action block", "/action start"),
@@ -200,7 +217,7 @@ def recognise(
         # The command asks before it sends anything.
         invocation = Invocation("/action", f"remind {chased}")
         return Recognition(invocation.line, [Choice(invocation, "Remind the owners")])
-    if _NOT_SUBMITTED.fullmatch(line) and "/sig" in catalogue.commands:
+    if NOT_SUBMITTED.fullmatch(line) and "/sig" in catalogue.commands:
         name = "/sig pending practices"
         return Recognition(name, [_choice(name, "", catalogue, context)])
     recognition = _classify(line, catalogue, context)
@@ -279,7 +296,10 @@ def _named_action(
     named = finishable or find_named(line, context.other_actions)
     if named is None:
         return None
-    if recognition.is_sure and recognition.intent not in _MAY_NAME_ACTION:
+    is_move = recognition.intent == "/meeting move"
+    may_postpone = is_move and not _names_meeting(line, context)
+    may_name = may_postpone or recognition.intent in _MAY_NAME_ACTION
+    if recognition.is_sure and not may_name:
         return None
     # With its reference in place of its title, the wording is clearer.
     is_done = recognition.intent == _DONE_BY_TITLE
@@ -294,6 +314,12 @@ def _named_action(
         return None
     request = named.ref if name == "/action done" else named.line
     return _with_title(name, _choice(name, request, catalogue, context), named)
+
+
+def _names_meeting(line: str, context: Context) -> bool:
+    """Whether a request says "meeting", or quotes the title of one."""
+    titles = {meeting.ref: meeting.title for meeting in context.upcoming}
+    return bool(re.search(r"\b(?:meeting|call)\b", line) or find_quoted(line, titles))
 
 
 def _named_record(
@@ -338,6 +364,7 @@ def _classify(line: str, catalogue: Catalogue, context: Context | None) -> Recog
     as_command = f"/{line.lower()}"
     exact = as_command if as_command in intents else classifier.phrase_intent(words)
     exact = "/meeting agenda …" if AGENDA_TOPIC.fullmatch(line) else exact
+    exact = "/meeting template" if _TEMPLATE.search(line) else exact
     if exact and possible(exact):
         predictions = [Prediction(exact, 1.0)]
     elif REFERENCE.fullmatch(line.strip(" .?!")):
@@ -439,8 +466,8 @@ def _is_denied(intent: Intent | None, line: str) -> bool:
         return True
     if intent.name == "/sig leave":
         return bool(_FROM_MEETING.search(line) or _NEGATED.search(line))
-    if intent.name == "/practice accept":
-        return bool(_REFUSAL.search(line))
+    if denial := _DENIED_BY.get(intent.name):
+        return bool(denial.search(line))
     return intent.effect is Effect.DESTROYS and bool(_NEGATED.search(line))
 
 

@@ -9,7 +9,13 @@ from bot.domain.common.files.content import is_description
 from bot.domain.scheduling.typed_details import read_details
 from bot.intents.catalogue import UNCLEAR, WAITING, Catalogue
 from bot.intents.context import Context, content_words
-from bot.intents.recognition import Choice, Invocation, Recognition, recognise
+from bot.intents.recognition import (
+    NOT_SUBMITTED,
+    Choice,
+    Invocation,
+    Recognition,
+    recognise,
+)
 from bot.intents.slots import REFERENCE
 from bot.intents.titles import find_mentioned
 
@@ -74,7 +80,7 @@ def recognise_about(
     own = catalogue._replace(commands={command: catalogue.commands[command]})
     if command == "/action":
         return _about_actions(text, own, context)
-    if command == "/practice":
+    if command == "/practice" and not NOT_SUBMITTED.fullmatch(text):
         return _about_practices(text, own, context)
     general = recognise(text, catalogue, context)
     if command == "/meeting" and _is_new_meeting(text, general.intent, context):

@@ -5,6 +5,8 @@ from dataclasses import replace
 
 from slack_sdk.models.views import View
 
+from bot.domain.common.text import MENTION
+from bot.domain.imports.agenda_times import split_duration
 from bot.domain.scheduling.agenda_views import Agenda, AgendaItemOptions
 from bot.domain.scheduling.agendas import split_reference
 from bot.services.scheduling import agendas
@@ -14,8 +16,8 @@ from templates.common.messages import Post
 from templates.meetings.cards import AGENDA
 from templates.scheduling import agendas as agenda_views
 
-# A topic with a trailing duration: "Our project, 10 min".
-_TIMED = re.compile(r"(.+?),? \(?(\d{1,3}) ?min(?:utes?|s)?\)?", re.IGNORECASE)
+# "Budget (@Anna)" or "Budget - @Anna", but not "Interview with @Anna".
+_PRESENTER = re.compile(r"(.+?)(?:, | - | \()@[^@,()]+\)?")
 
 
 def bind(on: Router) -> None:
@@ -52,10 +54,15 @@ def _propose(request: Request) -> None:
 
 
 def _open_new(request: Request, options: AgendaItemOptions, *, text: str = "") -> None:
-    if timed := _TIMED.fullmatch(text):
-        item = replace(options.item, minutes=int(timed[2]))
-        text = timed[1]
-        options = replace(options, item=item)
+    minutes, topic = split_duration(text)
+    if minutes and topic:
+        options = replace(options, item=replace(options.item, minutes=minutes))
+        text = topic
+    mentions = MENTION.findall(request.raw_arguments)
+    presented = _PRESENTER.fullmatch(text)
+    if presented and len(mentions) == 1 and options.is_full:
+        options = replace(options, person=mentions[0][0])
+        text = presented[1]
     request.open_modal(
         agenda_views.new_item_modal(
             request.new_modal_state(options.meeting.number), options, text=text

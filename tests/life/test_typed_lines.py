@@ -106,3 +106,57 @@ def test_comment_after_the_sections_name_fills_in_the_form(group):
         "fix my name"
         in group.chair.type("/whitepaper comment please fix my name").last.reply
     )
+
+
+def test_asking_someone_makes_them_the_owner(group):
+    member = group.people[2]
+    cases = {
+        "Ask the editor to prepare the list by Monday": group.someone("editor"),
+        f"Ask {member.name} to send the logo": member,
+    }
+    for task, owner in cases.items():
+        assert f"<@{owner.account}>" in group.chair.type(f"/action {task}").last.reply
+    reply = group.chair.type("/action Ask the printer to send a quote").last.reply
+    assert "unassigned" in reply
+
+
+def test_reminding_someone_is_never_read_as_a_snooze(group):
+    reply = group.chair.type("/action remind Atlantis about A-1").last.reply
+
+    assert "not sure who you mean" in reply
+
+
+def test_practice_command_says_who_has_not_submitted(group):
+    chair = group.chair.type("/practice which clusters have not submitted anything?")
+
+    assert "Baltic Health" in chair.last.reply
+
+
+def test_agenda_item_takes_its_duration_and_presenter(group):
+    member = group.member
+    for details in (
+        f"(15 min, @{member.handle})",
+        f"(@{member.handle}, 15 min)",
+        f"- @{member.handle}, 15 minutes",
+    ):
+        view = group.chair.type(f"/meeting agenda add Budget {details}").client.view
+
+        values = read_values(view)
+        assert (values["title"], values["minutes"]) == ("Budget", "15"), details
+        assert values["person"] == member.account
+
+
+def test_paper_is_opened_for_comments_until_a_day(group):
+    chair = group.chair.type("/whitepaper open for comments until 22 January")
+
+    assert "2027-01-22" in read_values(chair.client.view).values()
+
+
+def test_start_is_read_from_a_range_or_a_month(group):
+    cases = {
+        "Workshop 18 March from 9 to 16h": ("2027-03-18", "09:00"),
+        "monthly call on first Tuesday of March at 10am": ("2027-03-02", "10:00"),
+    }
+    for typed, start in cases.items():
+        values = read_values(group.chair.type(f"/meeting schedule {typed}").client.view)
+        assert (values["day"], values["time"]) == start

@@ -57,7 +57,7 @@ _TASK_VERB = (
 )
 # "Luca send the logo", but not "Group call with the printer".
 _SUBJECT = re.compile(
-    r"(?:(?:assign|ask|for) (?:to )?)?(?!(?i:group) )((?:\S+ ){,3}?\S+?)"
+    r"(?:(?:assign|[Aa]sk|for) (?:to )?)?(?:[Tt]he )?(?!(?i:group) )((?:\S+ ){,3}?\S+?)"
     rf"[:,]? (?:(?:\w+ responsible )?to |please )?(?={_TASK_VERB})"
 )
 # "Draft the foreword, Anna, by Friday", but not "Invite Luca, Anna and Piet".

@@ -37,7 +37,7 @@ _CLEAR_TIME = rf"{_HOUR}(?:[:h][0-5]\d(?:{_SUFFIX})?|(?:\.\d\d)?{_SUFFIX})"
 _TO = r" ?(?:-|\u2013|to|until|till?) ?"
 # The clearest first: "10.05" and "9-12" could also be dates.
 _TIMES = (
-    rf"(?:{_CLOCK}[-\u2013])?{_CLEAR_TIME}",
+    rf"(?:{_CLOCK}[-\u2013]|(?<=from ){_HOUR} to )?{_CLEAR_TIME}",
     rf"(?<=\bat ){_CLOCK}|(?<=from ){_HOUR}(?= to \d)|noon",
     rf"{_HOUR}(?:\.\d\d)?{_TO}{_HOUR}\.[0-5][05](?!\.)",
     rf"{_HOUR}\.(?!05|10)[0-5][05]",
@@ -58,6 +58,8 @@ _WEEK_NUMBER = (
     r"(?:\bin )?\b(week \d\d?),?(?: on)? +\||\|[ ,]+(?:of |in )?(week \d\d?)\b"
 )
 STARTING = "(?:starting|beginning|as of|(?:as )?from)(?: in| on| from)?"
+# In "first Tuesday of March", after the gap that the rule has left.
+_MONTH_OF_RULE = r"(?<=\|  )(?:of|in)"
 _NTH = r"(?:first|second|third|fourth|last|[1-4](?:st|nd|rd|th)?)"
 # A series has one day in each week or month.
 _SEVERAL_DAYS = (
@@ -251,7 +253,7 @@ class _Reader:
             repeats = Repeats.LAST_WEEKDAY if nth < 0 else Repeats.WEEKDAY
             self.values["repeats"] = repeats.value
         tomorrow = self.today + timedelta(days=1)
-        first = self._take_limit(STARTING)
+        first = self._take_limit(STARTING) or self._take_limit(_MONTH_OF_RULE)
         day = max(first.first, tomorrow) if first else self.take_day(None) or tomorrow
         weekday = tokenise(rule[2])[0].value
         # "Every second Friday" is fortnightly if it starts on another Friday.

@@ -23,6 +23,7 @@ from bot.domain.common.references import RecordKind, parse
 from bot.domain.common.text import decode_slack
 from bot.domain.group.members import Member
 from bot.domain.group.models import Person
+from bot.domain.group.owners import OwnerIndex
 from bot.domain.group.registers import find
 from bot.services.actions import jobs
 from bot.services.group.unit_of_work import (
@@ -382,14 +383,19 @@ def sponsors_of(view: ActionView, members: tuple[Member, ...]) -> set[int]:
 
 
 def resolve_cluster(work: UserUnitOfWork, name: str) -> str:
-    """Return the key of the cluster with this name.
+    """Return the key of the cluster with this name, or the only one in this place.
 
     Raises:
         NotFoundError: None or several match. Members are told the nearest.
     """
+    name = decode_slack(name).strip()
+    clusters = work.active_clusters()
+    may_list = work.may(Permission.READ_GROUP)
+    match = OwnerIndex((), clusters if may_list else ()).resolve(name)
+    if match.owner and match.owner.cluster and not match.is_partial:
+        return match.owner.cluster.key
     spellings = []
-    for cluster in work.active_clusters():
+    for cluster in clusters:
         forms = (cluster.key, *cluster.names)
         spellings += [(form, cluster.name, cluster.key) for form in forms]
-    may_list = work.may(Permission.READ_GROUP)
-    return find("cluster", decode_slack(name).strip(), spellings, may_list=may_list)
+    return find("cluster", name, spellings, may_list=may_list)

@@ -45,6 +45,14 @@ def test_misspelt_cluster_filter(group):
     )
 
 
+def test_country_names_its_cluster_only_to_members(group):
+    filters = parse_filter("open actions of Portugal")
+
+    assert "Lisbon" in group.do(queries.list_actions, "chair", filters=filters).cluster
+    with pytest.raises(ConvenorError, match=NAMELESS):
+        group.do(queries.list_actions, "guest", filters=filters)
+
+
 def test_ambiguous_owner(group, namesakes):
     def assign(caller):
         group.do(commands.assign, caller, number=1, text="Anna", names=namesakes)

@@ -411,6 +411,30 @@ def outcome(text):
             "/action David will prepare the press release for Friday 22/01",
         ),
         ("edit my trust label practice", "/practice mine"),
+        (
+            "could you send me the Word file for taking the minutes?",
+            "/meeting template M-5",
+        ),
+        ("where is the form to write the meeting notes", "/meeting template M-5"),
+        (
+            "Please remind me on 20 January to send our logo to the secretariat",
+            "/action me: send our logo to the secretariat by 20 January",
+        ),
+        (
+            "postpone the summit venue to 5 February",
+            "/action due A-11 5 February 2027",
+        ),
+        (
+            "move the summit venue meeting to 5 February",
+            "/meeting move M-5 to 5 February 2027",
+        ),
+        (
+            "find a date: 16, 17 or 18 February at 14:00",
+            (
+                "/meeting poll new 16 February 2027 14:00; 17 February 2027 14:00; "
+                "18 February 2027 14:00"
+            ),
+        ),
         ("cancela a reunião", "other language"),
         ("flytta mötet till fredag", "other language"),
     ],
@@ -616,3 +640,28 @@ def test_reminder_about_a_survey_needs_such_an_action(title):
     recognition = recognise("Remind Bruno about the survey", ALL_COMMANDS, context)
 
     assert recognition.intent.startswith("/action remind") is ("survey" in title)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "A-20 half finished, i wait answer from the HTA agency",
+        "A-20 is almost done",
+        "A-20 is not finished yet",
+    ],
+)
+def test_unfinished_work_is_not_offered_as_done(text):
+    choices = recognise(text, ALL_COMMANDS, CONTEXT).choices
+
+    assert not any("as done" in choice.label for choice in choices)
+
+
+def test_meeting_with_an_actions_words_is_still_moved():
+    upcoming = [replace(CONTEXT.upcoming[0], title="Summit venue visit")]
+    context = replace(CONTEXT, upcoming=upcoming)
+
+    found = recognise(
+        "postpone the summit venue visit to 5 February", ALL_COMMANDS, context
+    )
+
+    assert found.intent == "/meeting move"

@@ -98,7 +98,7 @@ def test_pause_suppresses_reminders_through_last_day(convenor, member, sig):
     last = now + timedelta(days=40)
 
     question = member.say(f"I am on holiday until {last:%-d %B}, please no messages")
-    assert question.text == f"Pause your reminders until {format_day(last)}?"
+    assert question.text == f"Pause your reminders from today until {format_day(last)}?"
     assert format_day(last) in member.press(question, "Yes").text
 
     def is_suppressed(due_at, user="UMEMBER", kind=MessageKind.ACTION_REMINDER):
