@@ -21,7 +21,7 @@ _IN_DOUBT = (
     rf"{vocabulary.RESERVATION}|{vocabulary.HEDGE}|not|\w+n['\u2019]t"
     "|no(?! (?:comment|change|amend|longer))"
     "|nobody|none|never|nothing|be|when|once|until|whether|should|would|could"
-    "|will|must|in part|half|some|first|almost|nearly|asked|hopes?|thinks?"
+    "|will|must|in part|half|some|first|almost|nearly|asked(?! the)|hopes?|thinks?"
     f"|gets?|wants?|needs?|{vocabulary.DEADLINE}"
 )
 _FINISHED = "(?:done|completed?|finished)"
@@ -80,9 +80,11 @@ def _finishes(sentence: str, task: str) -> bool:
     if _is_partial(sentence, task):
         return False
     report = _IS_FINISHED.match(sentence)
-    if report and _names(report[1] or report[2], task):
+    if report and _names((report[1] or report[2]).rpartition(", so ")[2], task):
         return True
     verb, _, rest = task.partition(" ")
+    last_step = task.rpartition(" and ")[2]
+    verb = last_step.partition(" ")[0] if starts_with_verb(last_step) else verb
     rest = rest if starts_with_verb(task) else task
     subject = keywords(re.split(" (?:by|before) ", rest)[0])
     # What follows a comma may be about something else.

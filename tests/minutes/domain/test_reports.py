@@ -5,6 +5,7 @@ import pytest
 from bot.domain.minutes import reports
 
 _LOGOS = "Collect logos from all clusters"
+_LIST = "Update the contact list and send it to the cluster managers"
 _SPEAKERS = "Find three speakers for the webinar"
 
 
@@ -28,6 +29,14 @@ _SPEAKERS = "Find three speakers for the webinar"
         (
             "Check if the budget can pay for translation",
             "Eva checked the budget and confirmed it can pay for translation.",
+            True,
+        ),
+        ("Write the article", "Eva wrote the article, it is online.", True),
+        (_LIST, "Eva sent the updated contact list to the cluster managers.", True),
+        (_LIST, "Eva updated the contact list.", False),
+        (
+            "Translate the survey into French and German",
+            "Jo finished the German part, so the survey translation is complete",
             True,
         ),
         ("Send the survey", "Anna sent the survey to 40 members.", True),

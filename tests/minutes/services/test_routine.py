@@ -383,6 +383,8 @@ def test_action_that_is_reported_as_done_starts_ticked(group):
         "Anna booked the room on Monday.": True,
         "Venue: Anna and Piet completed the room booking.": True,
         "Anna booked a table in the room.": False,
+        "Anna asked the hotel to have the room booked.": False,
+        "Anna asked for confirmation that the room is booked.": False,
         "Anna visited the room.": False,
         "The room has not been booked.": False,
         "The room hasn't been booked.": False,
@@ -401,6 +403,15 @@ def test_action_that_is_reported_as_done_starts_ticked(group):
     for text, is_done in cases.items():
         listed = group.preview(2, NOTES + text).draft.to_review
         assert any(item.selected for item in listed) == is_done, text
+
+
+def test_asking_finishes_a_task_to_ask(group):
+    group.save(2, "Action: Piet to ask the officer about travel funding")
+    text = f"{NOTES}Piet asked the officer about travel funding, answer is yes"
+
+    listed = group.preview(3, text).draft.to_review
+
+    assert [item.numbers for item in listed if item.selected] == [(4,)]
 
 
 def test_report_need_not_repeat_the_deadline(group):
@@ -534,6 +545,11 @@ def test_progress_report_in_a_list_of_actions_is_no_new_action(group):
         "Piet volunteered for the flyer": 1,
         "Piet called the printer and will order the flyer": 1,
         "Piet sent the draft, please comment": 1,
+        "Piet wrote the article, it was published on Monday": 0,
+        "Piet asked the officer about funding, answer is yes": 0,
+        "Piet is working on the case studies, two are ready": 0,
+        "Piet is working on the flyer, due 3 May": 1,
+        "Piet asked Anna to call the printer": 1,
         "Piet read chapter 2": 1,
         "Piet send the flyer": 1,
         "Piet: revised budget": 1,
@@ -596,6 +612,16 @@ def test_open_question_about_a_handover_can_be_answered_after_saving(group):
 
     room, *logos = group.actions()
     assert (room.owner, room.due_on, len(logos)) == (PIET, date(2027, 6, 4), 2)
+
+
+def test_linked_action_ticked_as_done_stays_done_when_notes_are_resent(group):
+    text = f"{NOTES}Actions\n- room booking with the hotel"
+    view = group.answer(group.preview(2, text), 0, 1)
+    (at,) = (at for at, item in view.draft.unmentioned.items() if not item.is_copy)
+    group.confirm(view, {at: True})
+
+    assert "Reopen" not in group.save(2, f"{text}\n- Piet to order lunch")
+    assert next(iter(group.statuses())) == "done"
 
 
 def test_found_reports_finished_work(group):

@@ -50,6 +50,7 @@ _VOTED = f"{vote_words.VOTE}|{vote_words.PROPOSAL}|resolved|carried"
 _MAX_PARAGRAPH = 2000  # it is read again for each owner beneath it
 _MAX_STATUS_WORDS = 3
 _NEW_DEADLINE = rf"\b(?:{vocabulary.DUE} ?:?|(?:forward|over) (?:to|until)(?= \d)) "
+_BEFORE_DEADLINE = f"{vocabulary.DUE}|by|before|until|for"
 _OLD_ACTION = rf"{vocabulary.ACTION}\b"
 
 
@@ -566,7 +567,8 @@ def _is_report(
     """Whether an entry is like "Anna sent it", with no number, status or deadline."""
     action, *others = actions
     has_status = action.remark or line.checked is not None
-    if others or action.number or has_status or action.due:
+    has_deadline = action.due and vocabulary.mentions(_BEFORE_DEADLINE, line.text)
+    if others or action.number or has_status or has_deadline:
         return False
     if prose.reports_work(line.text, people):
         return True

@@ -62,10 +62,11 @@ _PROGRESS = (
 )
 _WORK = re.compile(
     r"(?:[^:]{1,60}: )?(?P<subject>(?:\w+ ){1,3}?)(?:(?:now|already|also) )?"
-    rf"(?:ha(?:s|ve) (?:now |already )?{vocabulary.PARTICIPLE}|(?:is|are) still \w+ing"
-    rf"|\w+[^e]ed|got|did|wrote|met|spoke|{'|'.join(vocabulary.IRREGULAR)})\b"
+    rf"(?:ha(?:s|ve) (?:now |already )?{vocabulary.PARTICIPLE}"
+    r"|(?:is|are) (?:still \w+ing|working on)"
+    rf"|\w+[^e]ed|got|did|met|spoke|{'|'.join(vocabulary.IRREGULAR)})\b"
 )
-_NEW_WORK = f"{vocabulary.UNDERTAKING}|please|promised|assigned|tasked"
+_NEW_WORK = f"(?!asked)(?:{vocabulary.UNDERTAKING})|please|promised|assigned|tasked"
 _NO_PROGRESS = (
     "no (?:news|update|progress)|not (?:yet )?(?:done|finished|ready|started)"
 )

@@ -262,6 +262,7 @@ IRREGULAR = {
     "paid": "pay",
     "sent": "send",
     "written": "write",
+    "wrote": "write",
 }
 PARTICIPLE = rf"(?:\w+ed|\w*read|{'|'.join(IRREGULAR)})"
 HEDGE = _any("maybe, perhaps, probably, possibly, potentially, hopefully, might")

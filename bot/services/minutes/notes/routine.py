@@ -86,10 +86,24 @@ def with_unanswered_changes(
 
 
 def with_finished(draft: NotesDraft) -> NotesDraft:
-    """Make an item of each action that has been ticked as done."""
+    """Make an item of each action that has been ticked as done.
+
+    One that has a line in the notes is closed there, or resending them would reopen it.
+    """
     done = [item for item in draft.unmentioned.values() if item.selected]
     others = (item for item in draft.to_review if item not in done)
-    return replace(draft, items=(*draft.items, *done), to_review=tuple(others))
+    finished = {item.numbers for item in done}
+    linked = [
+        item
+        for item in draft.items
+        if item.selected and not item.is_decision and item.numbers in finished
+    ]
+    lines = (
+        i.with_status(ActionStatus.DONE) if i in linked else i for i in draft.items
+    )
+    with_line = {item.numbers for item in linked}
+    added = (item for item in done if item.numbers not in with_line)
+    return replace(draft, items=(*lines, *added), to_review=tuple(others))
 
 
 def _maybe_finished(
