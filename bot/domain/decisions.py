@@ -34,6 +34,7 @@ _DISSENT_HINT = "Anything that those who disagree want on record, in their own w
 _NO_TEXT = "Enter the decision as a full sentence."
 
 # "Vote counting is secret" is a decision's text, so a capital needs "on" or a colon.
+_CLOSING_DAY = re.compile(r"(?i)\? (?:closes|closing|until|deadline)\b")
 _METHOD = re.compile(
     r"(?:(?P<written>[Ww]ritten (?:vote|procedure))|vote|Vote(?=:| on |$))"
     r"(?::| on | |$)"
@@ -194,7 +195,8 @@ def split_method(text: str) -> tuple[DecisionKind | None, str]:
     match = _METHOD.match(text)
     if match is None:
         return None, text
-    kind = DecisionKind.WRITTEN if match["written"] else DecisionKind.VOTE
+    is_written = match["written"] or _CLOSING_DAY.search(text)
+    kind = DecisionKind.WRITTEN if is_written else DecisionKind.VOTE
     return kind, text[match.end() :].strip()
 
 

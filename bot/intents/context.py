@@ -83,8 +83,9 @@ _NON_VOTERS = re.compile(
 )
 _NOTE_IT = re.compile(r"\b(?:note|log|record) (?:it|this|that)\b", re.IGNORECASE)
 AGENDA_TOPIC = re.compile(
-    r"(?i)\b(?:put|add) (?!(?:it|this|that|an?|one|some\w*) )([^\d,:]+?)"
-    r" (?:on|onto|to) (?:the )?(?:next )?agenda\b"
+    r"\b(?:put|add) (?!(?:it|this|that|an?|one|some\w*) )([^\d,:]+?)"
+    r" (?:on|onto|to) (?:the )?(?:next )?agenda\b",
+    re.IGNORECASE,
 )
 _QUOTED = re.compile(r'["“„«] ?([^"“”«»]+?) ?["”“»]')
 _PREPOSITION = re.compile(r"^(?:about|sobre|sur|über|de(?:i|l|gli|ll[aeo])|su[il]) ")

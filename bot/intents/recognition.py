@@ -78,6 +78,11 @@ _TEMPLATE = re.compile(
     r"(?i)\b(?:form|file|doc|document) (?:for|to) (?:tak|writ|fill)\w+ "
     r"(?:\w+ ){,3}?(?:minutes|notes)\b"
 )
+_AGENDA_REQUEST = re.compile(
+    rf"(?:(?:can|could) you )?(?:please )?{AGENDA_TOPIC.pattern}"
+    r"(?: (?:of|for) [^,.?]{1,30})?\??",
+    re.IGNORECASE,
+)
 _BALLOT = re.compile(r"\b(?:poll|survey|vote)\b")
 _PROMISE = re.compile(
     r"(?!(?:Who|What|It|This|That|We|You|They|He|She) )(?:[A-Z]\w+ ){1,2}will "
@@ -363,7 +368,7 @@ def _classify(line: str, catalogue: Catalogue, context: Context | None) -> Recog
 
     as_command = f"/{line.lower()}"
     exact = as_command if as_command in intents else classifier.phrase_intent(words)
-    exact = "/meeting agenda …" if AGENDA_TOPIC.fullmatch(line) else exact
+    exact = "/meeting agenda …" if _AGENDA_REQUEST.fullmatch(line) else exact
     exact = "/meeting template" if _TEMPLATE.search(line) else exact
     if exact and possible(exact):
         predictions = [Prediction(exact, 1.0)]

@@ -152,7 +152,7 @@ _RECURRENCE = re.compile(
 )
 _KEYWORDS = {
     # The first value that matches wins.
-    "reply": _table("""
+    "reply": _table(r"""
 : who whos whom how_many quorum wer wie_viele qui combien quien* cuant* chi ^wie kto
   : ^(am|did|have)_i ^how ^wh?ich ^what(?!_a_) ^why ^did ^welche* ^quels ^quali ^welke
  : ^(is|are|will|does|has)(?=_(?!i_|be_|not_|attend|join|come|miss|skip|it_|try))
@@ -168,6 +168,7 @@ yes: yes me_(in|up|down) there attend* com(e|ing) join* participat* accept confi
 yes : dabei komme teil oui viens serai present* si ire voy asistire conmigo saro vengo
 yes  : partecip* conferm* erbij bij kom aanwezig deel mee bede przyjde wezme potwierdzam
 yes   : assist count_on_me (ok|fine|works|good)_for_me is_(ok|fine) register presence
+yes    : be_(\w+_){,2}late
 no   : impossible (am|im)_ill sick clash conflict trip travel* holidays? vacation busy
 no  : sorry apolog* excuse* unfortunately leider siento helaas niestety
 """),
@@ -189,6 +190,7 @@ html: html
 vice chair: (vice|deputy).?chair*
 secretariat: se[ck]retar*
 editor: editors?
+reviewer: reviewers?
 chair: chair* boss leader president* vorsitz* voorzitter przewodnicz*
 chair : (runs|leads|head_of|charge_of)_(this|the|our)_(group|sig)
 """),

@@ -6,7 +6,7 @@ from dataclasses import replace
 from slack_sdk.models.views import View
 
 from bot.domain.common.text import MENTION
-from bot.domain.imports.agenda_times import split_duration
+from bot.domain.scheduling.agenda_times import split_duration
 from bot.domain.scheduling.agenda_views import Agenda, AgendaItemOptions
 from bot.domain.scheduling.agendas import split_reference
 from bot.services.scheduling import agendas

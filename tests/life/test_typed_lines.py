@@ -121,9 +121,14 @@ def test_asking_someone_makes_them_the_owner(group):
 
 
 def test_reminding_someone_is_never_read_as_a_snooze(group):
-    reply = group.chair.type("/action remind Atlantis about A-1").last.reply
+    member = group.people[2]
+    group.chair.type(f"/action @{member.handle} send the logo").press("Save.*")
 
-    assert "not sure who you mean" in reply
+    reply = group.chair.type("/action remind Atlantis about A-2").last.reply
+
+    assert member.account in reply
+    assert "Snooze" not in reply
+    assert "not sure who" in group.chair.type("/action remind Atlantis").last.reply
 
 
 def test_practice_command_says_who_has_not_submitted(group):
@@ -150,6 +155,15 @@ def test_paper_is_opened_for_comments_until_a_day(group):
     chair = group.chair.type("/whitepaper open for comments until 22 January")
 
     assert "2027-01-22" in read_values(chair.client.view).values()
+
+
+def test_list_for_a_name_is_that_clusters(group):
+    group.chair.type("/action Baltic Health: send the logo").press("Save.*")
+
+    reply = group.chair.type("/action list for Baltic Health").last.reply
+
+    assert "send the logo" in reply
+    assert "book the venue" not in reply
 
 
 def test_start_is_read_from_a_range_or_a_month(group):

@@ -1,5 +1,6 @@
 """Filters for action lists, and the actions that a meeting reviews or carries over."""
 
+import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
@@ -99,11 +100,21 @@ def parse_filter(text: str, *, is_mine: bool = False) -> ActionFilter:
             filters = replace(filters, meeting=parse(word, RecordKind.MEETING))
         elif lowered == "meeting" and words:
             filters = replace(filters, meeting=parse(words.pop(0), RecordKind.MEETING))
-        elif lowered in {"cluster", "of"} and words:
+        elif words and (
+            lowered in {"cluster", "of"} or _is_for_name(lowered, words[0])
+        ):
             return replace(filters, cluster=" ".join(words))
         elif lowered not in _FILLERS:
             raise InvalidInputError({"filter": _UNKNOWN.format(word)})
     return filters
+
+
+def _is_for_name(word: str, following: str) -> bool:
+    """Whether two words begin a phrase such as "for France"."""
+    is_filter = re.fullmatch(f"{_FILTER_WORDS}|meeting|cluster", following.lower())
+    return (
+        word == "for" and following.isalpha() and following.istitle() and not is_filter
+    )
 
 
 def matches(action: ActionItem, filters: ActionFilter, *, today: date) -> bool:

@@ -5,10 +5,10 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import pairwise
 
-from bot.domain.imports.agenda_times import SLOT, split_duration, split_times
 from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.lines import NotesLine, read_lines
 from bot.domain.minutes.notes.vocabulary import mentions
+from bot.domain.scheduling.agenda_times import SLOT, split_duration, split_times
 
 AGENDA = "agenda|ordre du jour|tagesordnung|orden del dia"
 _HEADING = (

@@ -10,13 +10,13 @@ from bot.domain.common.errors import InvalidInputError, file_error
 from bot.domain.common.files.content import Classification, ContentKind
 from bot.domain.common.text import length_error, shorten
 from bot.domain.imports.agenda_layout import AGENDA, agenda_lines, asides, item_starts
-from bot.domain.imports.agenda_times import split_duration, split_times
 from bot.domain.meetings import AgendaItem, AgendaState, Meeting
 from bot.domain.meetings.agendas import AgendaKind, in_state
 from bot.domain.minutes.notes import parse_notes, vocabulary
 from bot.domain.minutes.notes.lines import NotesLine, normalise_spaces, read_lines
 from bot.domain.minutes.notes.vocabulary import mentions
 from bot.domain.scheduling import agendas as agenda_rules
+from bot.domain.scheduling.agenda_times import split_duration, split_times
 
 _MAX_LENGTH = 20_000
 _TITLE_LINES = 5

@@ -39,10 +39,15 @@ def preview(
     """Plan reminders of these actions, or of someone's, or else of all overdue ones.
 
     Raises:
-        InvalidInputError: ``who`` names no one, or could be several people.
+        InvalidInputError: ``who`` is unclear, and no actions are named.
         NotFoundError: An action doesn't exist.
     """
-    people = _people(work, who, names or {}) if who else work.roster()
+    try:
+        people = _people(work, who, names or {}) if who else work.roster()
+    except InvalidInputError as error:
+        if not numbers or error.fields["owner"] != _WHO:
+            raise
+        people = work.roster()  # the preview names the owners before anything is sent
     if numbers:
         return _plan(
             work, [action_common.get_visible(work, n) for n in numbers], people

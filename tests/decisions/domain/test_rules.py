@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 
 from bot.domain import decisions as decision_rules
 from bot.domain.common.errors import InvalidInputError, InvalidTransitionError
-from bot.domain.decisions import DecisionProposal, VoteTally
+from bot.domain.decisions import DecisionProposal, VoteTally, split_method
 from bot.domain.meetings import Decision, DecisionStatus
 from bot.domain.meetings.decisions import ClusterVote, DecisionKind, VoteChoice
 
@@ -197,3 +197,14 @@ def test_parse_superseded_accepts_variants(text):
 )
 def test_ordinary_text_names_no_method(text):
     assert decision_rules.split_method(text) == (None, text)
+
+
+@pytest.mark.parametrize(
+    ("text", "kind"),
+    [
+        ("vote Shall we invite Oslo? closes 15 January", DecisionKind.WRITTEN),
+        ("vote Keep the survey open until 15 January", DecisionKind.VOTE),
+    ],
+)
+def test_vote_with_a_closing_day_is_a_written_one(text, kind):
+    assert split_method(text)[0] is kind

@@ -412,6 +412,12 @@ def outcome(text):
         ),
         ("edit my trust label practice", "/practice mine"),
         (
+            'Can you add "Press release" to the agenda of Tuesday\'s meeting?',
+            "/meeting agenda M-5 Press release",
+        ),
+        ("I will be 15 minutes late on 12 January", "/meeting rsvp M-5 yes"),
+        ("make <@U1> a reviewer", "/sig members change <@U1> reviewer"),
+        (
             "could you send me the Word file for taking the minutes?",
             "/meeting template M-5",
         ),
