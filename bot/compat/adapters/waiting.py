@@ -21,7 +21,7 @@ from bot.domain.waiting.models import OpenRequest, RequestRecord, Waiting
 from bot.domain.waiting.policy import DIGEST_INTERVAL, PAUSE
 from bot.domain.whitepaper import Section
 from bot.domain.whitepaper.comments import CommentPeriod
-from bot.services.actions import jobs as action_jobs
+from bot.services.actions import jobs
 from bot.services.group.callers import Caller
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
 from bot.services.meetings.lookup import seats_of
@@ -135,7 +135,7 @@ def is_paused(
 
 def replan_digests(work: UnitOfWork) -> None:
     """Plan the group's digests. A pause now takes effect when a digest is due."""
-    plan = action_jobs._digests(work, action_jobs._reachable(work))
+    plan = jobs._digests(work, jobs._reachable(work))
     apply_plan(work.session, plan)
 
 
