@@ -49,16 +49,20 @@ def bind(on: Router) -> None:
 
 
 def poll_command(request: Request, text: str) -> None:
+    rest = text.partition(" ")[2]
     match text.lower().split():
-        case ["new", *_] if ";" in text:
-            _open_with_times(request, text.partition(" ")[2])
-        case [] | ["new", *_]:
-            _open_form(request, _default_draft(request, text.partition(" ")[2]))
-        case [name] if is_reference(name, RecordKind.MEETING):
+        case []:
+            _open_form(request, _default_draft(request, ""))
+        case ["new", *_] if ";" not in text and _is_day(request, rest):
+            _open_form(request, _default_draft(request, rest))
+        case ["new", *_]:
+            _open_with_times(request, _default_draft(request, ""), rest)
+        case [name, *_] if is_reference(name, RecordKind.MEETING):
             meeting = request.read(scheduling_commands.editable, text=name).meeting
             draft = request.read(poll_commands.form_defaults)
             values = {"meeting": meeting.ref, "title": meeting.title[:TITLE_LIMIT]}
-            _open_form(request, replace(draft, values={**draft.values, **values}))
+            draft = replace(draft, values={**draft.values, **values})
+            _open_with_times(request, draft, rest)
         case ["list"]:
             all_polls = request.read(poll_commands.list_polls)
             sig_id = request.caller.sig.id
@@ -67,16 +71,20 @@ def poll_command(request: Request, text: str) -> None:
                 poll_messages.listing(all_polls, sig_id=sig_id, may_add=may_add)
             )
         case [_, _, *_]:
-            _open_form(request, _default_draft(request, ""))
-            request.report_unused(text)
+            _open_with_times(request, _default_draft(request, ""), text)
         case _:
             request.reply(
                 poll_messages.card(request.read(poll_commands.get_by_number, text=text))
             )
 
 
-def _open_with_times(request: Request, text: str) -> None:
-    draft = request.read(poll_commands.form_defaults)
+def _is_day(request: Request, text: str) -> bool:
+    """Whether a text is one day, from which times are to be suggested."""
+    today = request.today
+    return "day" in day_and_time(text, today=today, near=today)
+
+
+def _open_with_times(request: Request, draft: PollDraft, text: str) -> None:
     typed = with_typed_times(draft, text, today=request.today)
     # The collapsed form would say that these times suit most members.
     _open_form(request, typed or draft, is_expanded=typed is not None)

@@ -3,6 +3,7 @@
 Each problem is reported on its own field.
 """
 
+import re
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime, timedelta
@@ -41,6 +42,12 @@ _INITIAL_SLOTS = 4
 _ADDED_SLOTS = 3
 _DAYS_TO_ANSWER = 7
 _DEFAULT_DEADLINE_TIME = "17:00"
+# Only after a time, because titles and dates have commas too.
+_NEXT_OPTION = re.compile(
+    r"(\d(?:[:.h]\d\d| ?[ap]m|h)(?: [A-Z]{3,4})?)(?:,? (?:or|and) |,)"
+)
+# Such a title would hold a part of the first option.
+_PART_OF_OPTION = re.compile(r"(?i)\b(?:or|and|not|next|before|after|to)$")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -120,10 +127,16 @@ def with_more_slots(draft: PollDraft) -> PollDraft:
 
 
 def with_typed_times(draft: PollDraft, text: str, *, today: date) -> PollDraft | None:
-    """Propose "3 May 10:00; 4 May 14:00"; None unless all of them can be used."""
+    """Propose "3 May 10:00; 4 May 14:00", which may follow a title.
+
+    Returns None unless all of the text can be used.
+    """
+    listed = text if ";" in text else _NEXT_OPTION.sub(r"\1;", text)
+    first, *others = listed.split(";", MAX_SLOTS)
+    title, first = _split_title(first, today)
     options = [
         day_and_time(part.strip(), today=today, near=today, zone=draft.zone)
-        for part in text.split(";", MAX_SLOTS)
+        for part in (first, *others)
     ]
     is_complete = all({"day", "time"} <= option.keys() for option in options)
     if not (is_complete and MIN_SLOTS <= len(options) <= MAX_SLOTS):
@@ -131,12 +144,28 @@ def with_typed_times(draft: PollDraft, text: str, *, today: date) -> PollDraft |
     values = {
         k: v for k, v in draft.values.items() if not k.startswith(("day_", "time_"))
     }
+    if title:
+        values["title"] = title
     for number, option in enumerate(options, 1):
         values[f"day_{number}"] = option["day"]
         values[f"time_{number}"] = option["time"]
     eve = date.fromisoformat(min(each["day"] for each in options)) - timedelta(days=1)
     values["deadline_day"] = min(str(values["deadline_day"]), str(max(eve, today)))
     return replace(draft, values=values, slot_count=max(len(options), draft.slot_count))
+
+
+def _split_title(text: str, today: date) -> tuple[str, str]:
+    """Return a title, if there is one, and the longest day and time that follows it."""
+    for word in re.finditer(r"\S+", text[: TITLE_LIMIT + 2]):
+        title = text[: word.start()].rstrip(" ,:-\u2013")
+        option = text[word.start() :]
+        if _is_option(option, today):
+            return ("", text) if _PART_OF_OPTION.search(title) else (title, option)
+    return "", text
+
+
+def _is_option(text: str, today: date) -> bool:
+    return {"day", "time"} <= day_and_time(text, today=today, near=today).keys()
 
 
 def with_suggestions(

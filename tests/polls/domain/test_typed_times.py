@@ -27,3 +27,42 @@ def test_typed_times_replace_the_suggestions_and_follow_the_deadline():
 @pytest.mark.parametrize("text", [";", "7 January 10:00", "7 January 10:00; 8 January"])
 def test_incomplete_times_are_not_used(text):
     assert with_typed_times(DRAFT, text, today=TODAY) is None
+
+
+@pytest.mark.parametrize(
+    ("text", "title"),
+    [
+        ("Tue 10:00, Wed 14:00", None),
+        ("Tuesday, 5 January, 10:00; Wednesday, 6 January, 14:00", None),
+        ("Spring workshop Tue 10:00, Wed 14:00", "Spring workshop"),
+        ("Spring workshop: 5 January 10:00; 6 January 14:00", "Spring workshop"),
+        ("Spring workshop on Tuesday at 10am or Wednesday at 2pm", "Spring workshop"),
+        ("Budget, fees and dues - 5 Jan 10h and 6 Jan 14h", "Budget, fees and dues"),
+        ("Friday club Tue 10:00, Wed 14:00", "Friday club"),
+        ("Black Friday 5 January 10:00, 6 January 14:00", "Black Friday"),
+        ("Plans for March Tue 10:00, Wed 14:00", "Plans for March"),
+        ("Horizon 2030 Tue 10:00, Wed 14:00", "Horizon 2030"),
+        ("Workshop 2 Tue 10:00 UTC, Wed 14:00 UTC", "Workshop 2"),
+    ],
+)
+def test_words_before_the_times_are_the_title(text, title):
+    draft = with_typed_times(DRAFT, text, today=TODAY)
+
+    assert [(local.day, local.hour) for local, _ in draft.times()] == [(5, 10), (6, 14)]
+    assert draft.values.get("title") == title
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Friday club",
+        "Workshop Tue 10:00",
+        "Workshop Mon or Tue 10:00, Wed 14:00",
+        "Workshop not before Tue 10:00, Wed 14:00",
+        "Workshop 31 February 10:00, Wed 14:00, Thu 14:00",
+        "Workshop Tue 10:00, dinner Wed 18:00",
+        f"{'Long ' * 30}Tue 10:00, Wed 14:00",
+    ],
+)
+def test_unclear_title_or_times_are_not_used(text):
+    assert with_typed_times(DRAFT, text, today=TODAY) is None
