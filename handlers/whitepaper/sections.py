@@ -1,6 +1,5 @@
 """Listeners for the outline, the text of its sections, and comments on them."""
 
-import re
 from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import replace
@@ -16,7 +15,12 @@ from bot.domain.whitepaper import Section, SectionState
 from bot.domain.whitepaper.automatic_text.commentary import TABLE
 from bot.domain.whitepaper.models import ANALYSIS, SUMMARY
 from bot.domain.whitepaper.outline import OutlineTemplate
-from bot.domain.whitepaper.sections import FORM_LIMIT, SectionHistory, StoredSection
+from bot.domain.whitepaper.sections import (
+    FORM_LIMIT,
+    SectionHistory,
+    StoredSection,
+    split_comment,
+)
 from bot.services.actions import queries as action_queries
 from bot.services.whitepaper import comments as comment_service
 from bot.services.whitepaper import editions as edition_service
@@ -34,12 +38,6 @@ from templates.whitepaper import sections as section_views
 from templates.whitepaper.documents import analysis, summaries
 
 _DEFAULT_COMMENT_PERIOD = timedelta(days=14)
-
-# "on the summary", "summary: too long" or "the summary is too long".
-_NAME_AND_COMMENT = re.compile(
-    r"(?is)(?:on )?(?:the )?(?P<name>[^:]{1,80}(?=:)|\w{4,})"
-    r"(?:[:,] ?(?P<comment>.*)|(?P<predicate> .+))?"
-)
 
 
 def bind(on: Router) -> None:
@@ -358,10 +356,9 @@ def comment_command(request: Request, name: str | int) -> None:
     try:
         _open_comment_form(request, name)
     except NotFoundError:
-        if typed := _NAME_AND_COMMENT.fullmatch(decode_slack(str(name))):
-            text = typed[0] if typed["predicate"] else typed["comment"] or ""
+        if typed := split_comment(decode_slack(str(name))):
             with suppress(NotFoundError):  # the first error quotes all that was typed
-                _open_comment_form(request, typed["name"], text)
+                _open_comment_form(request, *typed)
                 return
         raise
 

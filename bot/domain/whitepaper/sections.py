@@ -13,6 +13,7 @@
         draft --> empty: the text is deleted
 """
 
+import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
@@ -39,6 +40,17 @@ REASON_LIMIT = 200
 TITLE_LIMIT = 150
 CONTAINS_MARKER = "One line looks like a section marker (<!-- sig:…). Please change it."
 _UNSTORABLE = "The text contains a character that can't be saved. Please remove it."
+_SECTION_WORD = r"(?:section|chapter) #?"
+# "section 3 is too long", but "10 lessons: too long" starts with a title.
+_NUMBER_AND_COMMENT = re.compile(
+    rf"(?is)(?:on )?(?:{_SECTION_WORD}|(?![^:]*:))(?P<number>\d\d?)"
+    r"(?:[.,:]?\s+(?:[\u2013-] )?(?P<comment>.*))?"
+)
+# "on the summary", "summary: too long" or "the summary is too long".
+_NAME_AND_COMMENT = re.compile(
+    r"(?is)(?:on )?(?:the )?(?P<name>[^:]{1,80}(?=:)|\w{4,})"
+    r"(?:[:,] ?(?P<comment>.*)|(?P<predicate> .+))?"
+)
 _OUTLINE = "/whitepaper outline"
 _REMOVED = "has been removed from the paper. {} with /whitepaper outline."
 _LOCKED = "is locked, so nothing was changed. {} with /whitepaper outline."
@@ -235,7 +247,8 @@ def find_section(name: str, sections: Sequence[StoredSection]) -> StoredSection:
     positions = {
         str(position): stored for position, stored in enumerate(sections, start=1)
     }
-    if exact := keys.get(query) or positions.get(query.rstrip(".").lstrip("0")):
+    number = re.sub(f"(?i)^{_SECTION_WORD}", "", query).rstrip(".").lstrip("0")
+    if exact := keys.get(query) or positions.get(number):
         return exact
     candidates = [
         *keys.items(),
@@ -254,6 +267,16 @@ def find_section(name: str, sections: Sequence[StoredSection]) -> StoredSection:
         hint = f"Did you mean {_join_titles(close)}?"
     missing = f"There's no section called “{query}”. {hint}"
     raise NotFoundError(missing, next_step=_OUTLINE)
+
+
+def split_comment(text: str) -> tuple[str, str] | None:
+    """Return the section's name or number that starts a text, and the comment."""
+    if numbered := _NUMBER_AND_COMMENT.fullmatch(text):
+        return numbered["number"], numbered["comment"] or ""
+    if named := _NAME_AND_COMMENT.fullmatch(text):
+        comment = text if named["predicate"] else named["comment"]
+        return named["name"], comment or ""
+    return None
 
 
 def _join_titles(sections: Sequence[StoredSection]) -> str:

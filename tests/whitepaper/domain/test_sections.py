@@ -15,7 +15,12 @@ from bot.domain.whitepaper.outline import (
     apply_template,
     move_section,
 )
-from bot.domain.whitepaper.sections import StoredSection, find_section, state_after
+from bot.domain.whitepaper.sections import (
+    StoredSection,
+    find_section,
+    split_comment,
+    state_after,
+)
 
 STORED = tuple(
     StoredSection(section=section) for section in TEMPLATES[OutlineTemplate.LONG]
@@ -131,3 +136,26 @@ def test_diff_reproduces_both_texts(before, after):
         segment.text for segment in segments if segment.change is not DiffKind.REMOVED
     )
     assert (old, new) == (before, after)
+
+
+@pytest.mark.parametrize("name", ["section 3", "Chapter 3.", "section #3"])
+def test_number_may_follow_the_word_section(name):
+    assert find_section(name, STORED) is STORED[2]
+
+
+@pytest.mark.parametrize(
+    ("typed", "expected"),
+    [
+        ("section 3 mention rural regions", ("3", "mention rural regions")),
+        ("on chapter 3, see this: it helps", ("3", "see this: it helps")),
+        ("section 3 - 2 figures are old", ("3", "2 figures are old")),
+        ("on section 3", ("3", "")),
+        ("3 mention rural regions", ("3", "mention rural regions")),
+        ("3: too long", ("3", "too long")),
+        ("10 lessons: too long", ("10 lessons", "too long")),
+        ("the summary is too long", ("summary", "the summary is too long")),
+        ("3.2 is too long", None),
+    ],
+)
+def test_comment_may_follow_the_section(typed, expected):
+    assert split_comment(typed) == expected
