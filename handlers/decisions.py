@@ -6,7 +6,7 @@ from slack_sdk.models.views import View
 
 from bot.domain.common.permissions import Permission
 from bot.domain.common.references import RecordKind, is_reference, parse
-from bot.domain.decisions import DecisionView, split_method
+from bot.domain.decisions import DecisionView, split_closing_day, split_method
 from bot.domain.meetings.decisions import DecisionKind, VoteChoice
 from bot.services import decisions
 from bot.services.actions import queries as action_queries
@@ -109,7 +109,12 @@ def _open(
 ) -> None:
     state = request.new_modal_state()
     choices = request.read(decisions.form_options, supersedes=supersedes)
-    request.open_modal(decision_views.new_form(state, choices, text=text, kind=kind))
+    ends_on = None
+    if kind is not None:
+        text, ends_on = split_closing_day(text, today=request.today)
+    request.open_modal(
+        decision_views.new_form(state, choices, text=text, kind=kind, ends_on=ends_on)
+    )
 
 
 def _expanded_form(request: Request) -> View:

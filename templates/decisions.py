@@ -280,6 +280,7 @@ def new_form(
     *,
     text: str = "",
     kind: DecisionKind | None = None,
+    ends_on: date | None = None,
 ) -> View:
     """Return the modal for recording a decision."""
     meeting = options.meeting
@@ -294,7 +295,7 @@ def new_form(
     blocks = (
         fields.input_for(_FIELDS["text"], text),
         fields.input_for(_FIELDS["kind"], kind, words=kinds),
-        fields.input_for(_FIELDS["ends_on"], None),
+        fields.input_for(_FIELDS["ends_on"], ends_on),
         *(agenda_item_menu(meeting, None) if meeting else ()),
         fields.input_for(_FIELDS["supersedes"], old.ref if old else None, limit=10),
         fields.input_for(_FIELDS["dissent"], None),

@@ -7,7 +7,7 @@ from datetime import date, datetime, timedelta
 from typing import Annotated
 from zoneinfo import ZoneInfo
 
-from bot.domain.common import records
+from bot.domain.common import dates, records
 from bot.domain.common.errors import InvalidInputError, InvalidTransitionError
 from bot.domain.common.form_input import FormReader, FormValues
 from bot.domain.common.records import (
@@ -34,9 +34,17 @@ _DISSENT_HINT = "Anything that those who disagree want on record, in their own w
 _NO_TEXT = "Enter the decision as a full sentence."
 
 # "Vote counting is secret" is a decision's text, so a capital needs "on" or a colon.
-_CLOSING_DAY = re.compile(r"(?i)\? (?:closes|closing|until|deadline)\b")
+_CLOSES = r"(?:closes|closing|(?:open )?until|deadline)"
+_CLOSING_DAY = re.compile(rf"(?i)(?:[?,] | \(){_CLOSES}\b")
+_LAST_CLOSING_DAY = re.compile(
+    rf"(?is)(?P<proposal>.*[^\s,])(?P<gap>,? \(?)(?<!open ){_CLOSES}:? "
+    r"(?P<day>[^()]{1,40})\)?"
+)
+# In "keep the survey open until Friday", the day is what the vote is about.
+_LASTING = re.compile(r"(?i)\b(?:keep|stay|remain|extend|postpon|delay|wait)")
 _METHOD = re.compile(
-    r"(?:(?P<written>[Ww]ritten (?:vote|procedure))|vote|Vote(?=:| on |$))"
+    r"(?:(?P<written>[Ww]ritten (?:vote|procedure)"
+    r"|(?i:start|open|launch) a (?:written )?vote(?=:| on |$))|vote|Vote(?=:| on |$))"
     r"(?::| on | |$)"
 )
 
@@ -198,6 +206,24 @@ def split_method(text: str) -> tuple[DecisionKind | None, str]:
     is_written = match["written"] or _CLOSING_DAY.search(text)
     kind = DecisionKind.WRITTEN if is_written else DecisionKind.VOTE
     return kind, text[match.end() :].strip()
+
+
+def split_closing_day(text: str, *, today: date) -> tuple[str, date | None]:
+    """Return a vote's text, and the closing day that it ends with.
+
+    The day leaves the text only if punctuation shows that it's no part of the proposal.
+    """
+    match = _LAST_CLOSING_DAY.fullmatch(text)
+    if match is None:
+        return text, None
+    reading = dates.read(match["day"], dates.DateContext(day=today))
+    if not isinstance(reading, dates.ExactDate):
+        return text, None
+    if match["gap"].strip() or match["proposal"].endswith("?"):
+        return match["proposal"], reading.day
+    if _LASTING.search(text) or reading.day > today + MAX_VOTING_PERIOD:
+        return text, None
+    return text, reading.day
 
 
 def parse_superseded(text: str) -> int | None:

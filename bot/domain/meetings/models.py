@@ -160,7 +160,9 @@ class Decision:
     ] = None
     dissent: Annotated[str, LongText(2000), FormOptions()] = ""
     decided_on: Annotated[date | None, Day()] = None
-    due_at: Annotated[datetime | None, Timestamp(), FormOptions("ends_on")] = None
+    due_at: Annotated[
+        datetime | None, Timestamp(), FormOptions("ends_on", says="voting deadline: {}")
+    ] = None
     quorum_met: Annotated[bool | None, Flag()] = None
     agenda_item_id: Annotated[
         int | None, FormOptions("item", says="agenda item: {}")

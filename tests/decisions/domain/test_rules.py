@@ -1,6 +1,6 @@
 """Decision rules: one vote per cluster, and other invariants."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 
 import pytest
 from hypothesis import given
@@ -208,3 +208,47 @@ def test_ordinary_text_names_no_method(text):
 )
 def test_vote_with_a_closing_day_is_a_written_one(text, kind):
     assert split_method(text)[0] is kind
+
+
+@pytest.mark.parametrize(
+    "text",
+    ["start a vote on the logo", "Open a written vote: the logo"],
+)
+def test_vote_that_is_started_is_a_written_one(text):
+    assert split_method(text) == (DecisionKind.WRITTEN, "the logo")
+
+
+@pytest.mark.parametrize(
+    ("text", "rest", "day"),
+    [
+        ("Shall we invite Oslo? closes 12 March", "Shall we invite Oslo?", "03-12"),
+        ("the logo, closing on 12 March.", "the logo", "03-12"),
+        ("the logo (deadline: 12 March)", "the logo", "03-12"),
+        ("the logo, open until Friday", "the logo", "01-08"),
+        ("Keep it open until May? until Friday", "Keep it open until May?", "01-08"),
+        # Without punctuation, the words may belong to the proposal too.
+        ("the logo until Friday", "the logo until Friday", "01-08"),
+        ("the logo closes 12 March", "the logo closes 12 March", "03-12"),
+    ],
+)
+def test_closing_day_is_read(text, rest, day):
+    split = decision_rules.split_closing_day(text, today=date(2027, 1, 4))
+
+    assert split == (rest, date.fromisoformat(f"2027-{day}"))
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Meet on Friday",
+        "Keep the survey open until 15 January",
+        "extending the deadline until 12 March",
+        "the logo, until further notice",
+        "the logo, closes 1 January 2027",
+        "the same fee until 31 December 2028",
+    ],
+)
+def test_other_dates_are_no_closing_day(text):
+    split = decision_rules.split_closing_day(text, today=date(2027, 1, 4))
+
+    assert split == (text, None)
