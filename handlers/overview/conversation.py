@@ -41,6 +41,8 @@ from templates.overview.home import summary
 _MAX_GROUPS = 20
 _SHARE = "/practice new"
 _COVERING_NOTE = re.compile(r"(?i)\b(?:here|attached|above|this is)\b")
+# "Cancel the booking from A-1" may well be a new task.
+_IN_PASSING = re.compile(r"(?i)\b(?:from|about|in) A-\d+")
 _FORWARDED_FILES = (
     "I can't read the files in a forwarded message. Please download them and send them "
     "to me in a direct message."
@@ -85,6 +87,9 @@ def answer_sentence(command: str, request: Request, text: str) -> None:
         found = _read_sentence(request, command, request.raw_arguments)
     is_doubtful = found.is_sure and found.choices[1:]
     if is_doubtful and not offers.is_available(request, found.choices[0].invocation):
+        if reference := _named_action(text, found.choices[0].invocation):
+            actions_handlers.show_command(request, reference)
+            return
         found = Recognition(catalogue.UNCLEAR)  # only a new action is left
     is_understood = found.intent not in {catalogue.UNCLEAR, catalogue.OFF_TOPIC}
     if found.intent == subjects.NEW_MEETING:
@@ -98,6 +103,14 @@ def answer_sentence(command: str, request: Request, text: str) -> None:
     else:
         useful = useful_buttons(request, command)
         request.reply(request.listeners.help.unknown(command, first, *useful))
+
+
+def _named_action(text: str, invocation: Invocation) -> str:
+    """Return the action that a command is about, if its number was typed."""
+    typed = slots.REFERENCE.findall(_IN_PASSING.sub("", text).upper())
+    meant = slots.REFERENCE.findall(invocation.about)
+    is_named = invocation.command == "/action" and meant and meant[0] in typed
+    return meant[0] if is_named else ""
 
 
 def _read_sentence(request: Request, command: str, text: str) -> Recognition:
