@@ -3,7 +3,7 @@
 from typing import Any
 
 from bot.domain.actions.drafts import LISTING_VERBS, VERBS
-from bot.domain.actions.lists import ONLY_FILTERS
+from bot.domain.actions.lists import DUE_PERIOD, ONLY_FILTERS
 from bot.domain.common import command_words as say
 from bot.domain.common.command_words import Takes, Wording
 from bot.domain.common.outbox import MessageKind
@@ -77,7 +77,9 @@ _COMMANDS = (
         use_case=action_queries.list_actions,
         help="list your own and your cluster's actions",
         button="My actions",
-        intents=(IntentSpec(Effect.READS, "Show your action items"),),
+        intents=(
+            IntentSpec(Effect.READS, "Show your action items", arguments="[due {due}]"),
+        ),
     ),
     Command(
         "/action list",
@@ -93,7 +95,7 @@ _COMMANDS = (
             Wording("", f"(?!<@[^>]*>$){ONLY_FILTERS}"),
             Wording(f"{say.SHOW}, ls, overview, status", ONLY_FILTERS),
             Wording("search", r"\S+$", request="/sig search {} in:actions"),
-            Wording("due", r"this \w+$|next \w+$|today$|soon$", adds="due"),
+            Wording("due", f"{DUE_PERIOD}$", adds="due"),
         ],
         use_case=action_queries.list_actions,
         help=(
@@ -105,7 +107,9 @@ _COMMANDS = (
             IntentSpec(
                 Effect.READS,
                 "Show [{overdue} ]action items",
-                arguments="[{overdue}][ {M}][ {person}][ cluster {cluster}]",
+                arguments=(
+                    "[{overdue}][ {M}][ {person}][ cluster {cluster}][ due {due}]"
+                ),
             ),
         ),
     ),

@@ -87,6 +87,12 @@ AGENDA_TOPIC = re.compile(
     r" (?:on|onto|to) (?:the )?(?:next )?agenda\b",
     re.IGNORECASE,
 )
+# A vote on dates is a poll.
+VOTE_REQUEST = re.compile(
+    r"(?i)(?:please )?(?:start|open|launch) a (?:written )?vote on "
+    r"(?!.*\b(?:dates?|times?|when)\b)"
+    r"(.+\b(?:until|closes|closing|deadline)\b.+)"
+)
 _QUOTED = re.compile(r'["“„«] ?([^"“”«»]+?) ?["”“»]')
 _PREPOSITION = re.compile(r"^(?:about|sobre|sur|über|de(?:i|l|gli|ll[aeo])|su[il]) ")
 # Search ignores only English articles, and would look for these.
@@ -103,6 +109,11 @@ _CONJUNCTION = re.compile(r",? (?:and|n?or|&) (?:[io]n )?")
 _REMIND_ME_WHEN = re.compile(
     r"(?i)\bremind me (?:on|by) (?P<when>[^,]{1,30}?) to (?P<task>.+)"
 )
+_DUE_PERIOD = re.compile(
+    r"(?i)\b(?:due |(?!.*\bdue )(?=(?:before|by|until) ))"
+    r"(.+?)(?= (?:for|from|please)\b|[,;?]|$)"
+)
+_THIS_PERIOD = re.compile(r"\bthis (?:week|month|quarter|year)\b")
 _DAYS_OF_ONE_MONTH = re.compile(r"\b(\d\d?(?:, \d\d?)* (?:and|or) \d\d?) ([A-Z]\w+)")
 _LENGTH = re.compile(
     r"^(?!.*\b(?:by|later|earlier|longer|shorter|more)\b)"
@@ -303,6 +314,8 @@ def _typed_details(
 
 def _free_text(intent: Intent, line: str) -> str:
     """Return the tagged text, or the quotation that it is part of."""
+    if intent.name == "/decision …" and (vote := VOTE_REQUEST.fullmatch(line)):
+        return vote[1]
     text = classifier.tag(line, intent.name, is_required=intent.needs_text)
     if intent.name in _SEARCHES and (question := _QUESTION.search(line)):
         text = classifier.tag(question[1], intent.name, is_required=False) or text
@@ -420,6 +433,8 @@ def _simple_slots(intent: Intent, line: str, text: str) -> Slots:
         if owner := slots.keyword("owner", " ".join(before[-4:])):
             values["text"] = f"{owner}: {values['text']}"
         values["text"] += _leading_deadline(opening, text)
+    if "{due}" in intent.line:
+        values["due"] = _due_period(line)
     mention = MENTION.search(line)
     sections = (
         name for name, words in _SECTIONS.items() if re.match(words, folding.fold(text))
@@ -433,6 +448,19 @@ def _simple_slots(intent: Intent, line: str, text: str) -> Slots:
         "year": next(iter(re.findall(r"\b20\d\d\b", line)), ""),
         "editions": " ".join(re.findall(r"\b\d+\.\d+\b", line)[:2]),
     }
+
+
+def _due_period(line: str) -> str:
+    """Return the period that a list is asked for, which its command quotes."""
+    match = _DUE_PERIOD.search(line)
+    period = match[1] if match else ""
+    english = slots.in_english(period)
+    is_period = (
+        slots.find_dates(english)
+        or slots.find_duration(english)
+        or _THIS_PERIOD.search(english)
+    )
+    return period if is_period else ""
 
 
 def _poll(line: str, context: Context | None) -> str:

@@ -40,7 +40,7 @@ _FINISHED = re.compile(
 )
 _NOT_YET = re.compile(
     r"(?i)\?|n['\u2019]t\b|['\u2019]ll\b|\b(?:not|no|never|will|would|should|must"
-    r"|be|if|once|almost|nearly|half|partly|soon|still|but|when)\b"
+    r"|be|if|once|almost|nearly|half|partly|partially|soon|still|but|when)\b"
 )
 _QUESTION = re.compile(
     r"(?i)(?:who|what|when|which|where|how|show|list|search|find|did)\b"

@@ -20,7 +20,7 @@ from bot.intents.catalogue import (
     fill,
 )
 from bot.intents.classifier import Prediction
-from bot.intents.context import AGENDA_TOPIC, Context, read_slots
+from bot.intents.context import AGENDA_TOPIC, VOTE_REQUEST, Context, read_slots
 from bot.intents.slots import REFERENCE, find_dates, in_english
 from bot.intents.spelling import corrected
 from bot.intents.titles import (
@@ -370,6 +370,7 @@ def _classify(line: str, catalogue: Catalogue, context: Context | None) -> Recog
     exact = as_command if as_command in intents else classifier.phrase_intent(words)
     exact = "/meeting agenda …" if _AGENDA_REQUEST.fullmatch(line) else exact
     exact = "/meeting template" if _TEMPLATE.search(line) else exact
+    exact = "/decision …" if VOTE_REQUEST.fullmatch(line) else exact
     if exact and possible(exact):
         predictions = [Prediction(exact, 1.0)]
     elif REFERENCE.fullmatch(line.strip(" .?!")):

@@ -174,3 +174,43 @@ def test_start_is_read_from_a_range_or_a_month(group):
     for typed, start in cases.items():
         values = read_values(group.chair.type(f"/meeting schedule {typed}").client.view)
         assert (values["day"], values["time"]) == start
+
+
+def test_question_about_due_actions_says_that_its_date_was_not_used(group):
+    reply = group.chair.say("what are my actions due before 30 June?").last.reply
+
+    assert "book the venue" in reply
+    assert "I haven't used “due before 30 June”" in reply
+
+
+def test_poll_takes_its_title_and_times(group):
+    for subject in ("Spring workshop", "M-1"):
+        chair = group.chair.type(f"/meeting poll {subject} Tue 10:00, Wed 14:00")
+
+        values = read_values(chair.client.view)
+        assert subject in (values["title"], values["meeting"])
+        assert values["title"] != "M-1"
+        assert (values["day_2"], values["time_2"]) == ("2026-11-25", "14:00")
+        chair.close()
+
+
+def test_offer_to_take_an_owned_action_shows_it(group):
+    reply = group.member.type("/action I can take A-1").last.reply
+
+    assert "book the venue" in reply
+    assert "Nothing has been saved yet" not in reply
+    task = group.member.type("/action cancel the booking from A-9").last.reply
+    assert "Nothing has been saved yet" in task
+
+
+def test_closing_day_of_a_vote_is_filled_in(group):
+    chair = group.chair.say("start a vote on the logo until Friday").press("Yes")
+
+    assert read_values(chair.client.view)["ends_on"] == "2026-11-27"
+    assert "voting deadline: " in str(chair.client.view)
+
+
+def test_comment_after_a_sections_number_fills_in_the_form(group):
+    chair = group.chair.type("/whitepaper comment section 3 mention rural regions")
+
+    assert read_values(chair.client.view)["text"] == "mention rural regions"

@@ -36,10 +36,15 @@ _FILLERS = (
     "points",
 )
 _FILTER_WORDS = "|".join(("open|overdue|all|mine", *_SYNONYMS, *_FILLERS))
+# A pattern for what may follow "due" in a request for a list.
+DUE_PERIOD = (
+    r"(?:this \w+|next \w+|today|soon"
+    r"|(?:before|by) (?:(?:the )?end of |\S+ )?[\w./]+(?: 20\d\d)?)"
+)
 # A pattern for a line that has nothing but filters.
 ONLY_FILTERS = (
     rf"(?:-*(?:{_FILTER_WORDS}|<@[^>]*>|(?:meeting (?:M-)?|M-)\d+)(?: |\??$))*"
-    r"(?:due (?:this \w+|next \w+|today|soon)|cluster (?-i:[A-Z]\S*+ ?)+)?$"
+    rf"(?:due {DUE_PERIOD}|cluster (?-i:[A-Z]\S*+ ?)+)?$"
 )
 
 

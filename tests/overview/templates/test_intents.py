@@ -671,3 +671,12 @@ def test_meeting_with_an_actions_words_is_still_moved():
     )
 
     assert found.intent == "/meeting move"
+
+
+@pytest.mark.parametrize("word", ["partly", "partially"])
+def test_own_action_that_is_partly_done_is_not_offered_as_done(word):
+    assert "done" not in outcome(f"the reimbursement overview is {word} done")
+
+
+def test_vote_on_dates_is_no_decision():
+    assert "/decision" not in outcome("start a vote on dates until Friday")
