@@ -11,7 +11,7 @@ from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.duplicates import keywords
 from bot.domain.minutes.notes.models import MAX_ITEM_LENGTH
 from bot.domain.minutes.notes.people import starts_with_verb
-from bot.domain.minutes.notes.prose import split_statements
+from bot.domain.minutes.notes.prose import reports_ongoing_work, split_statements
 from bot.domain.minutes.notes.vocabulary import mentions
 
 _MAX_LINES = 150
@@ -70,6 +70,14 @@ def dropped_actions(text: str, actions: Sequence[NotesItem]) -> Iterator[NotesIt
             yield from _only([a for a in actions if _names(phrase, a.outcome.text)])
 
 
+def is_progress_on(item: NotesItem, actions: Sequence[NotesItem]) -> bool:
+    """Whether an unticked "Anna is working on the flyer" is about an action."""
+    if item.selected or item.is_decision or not reports_ongoing_work(item.text):
+        return False
+    words = keywords(item.text.partition(" working on ")[2])
+    return any(words & keywords(each.outcome.text) for each in actions)
+
+
 def _only(found: list[NotesItem]) -> list[NotesItem]:
     # A report on a task for all clusters may be about only one of them.
     return found if len(found) == 1 and not found[0].is_copy else []
@@ -97,7 +105,7 @@ def _finishes(sentence: str, task: str) -> bool:
             # "Anna updated the group on the website" doesn't update the website.
             if participle["subject"]:
                 is_named &= _names(_PREPOSITION.split(result)[0], task)
-            return is_named or _names(result, task)
+            return is_named or _names(result, task) or _names(sentence, task)
     if report and report[2]:  # "the outline of the summary" isn't the summary
         is_named &= bool(_stems(report[2].partition(" of ")[0]) & _stems(task))
     return is_named and bool(report)

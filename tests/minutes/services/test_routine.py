@@ -664,3 +664,36 @@ def test_action_that_a_line_is_linked_to_can_still_be_ticked_as_done(group):
     assert list(group.statuses()) == ["open", "done", "done"]
     group.undo(2)
     assert set(group.statuses()) == {"open"}
+
+
+def test_task_after_a_report_is_titled_without_the_report(group):
+    cases = {
+        "Piet got a quote and will order lunch": "Order lunch",
+        "Piet has called, and will order the flyer by 3 May": "Order the flyer",
+        "Anna called the printer and Piet will order the flyer": "Order the flyer",
+        "Piet wrote a flyer and will print it": "Piet wrote a flyer and will print it",
+        "Piet offered to call and will pay": "Call and will pay",
+    }
+    for line, title in cases.items():
+        (item,) = group.preview(2, f"{NOTES}Actions\n- {line}").draft.items
+        assert (item.text, item.owners, item.selected) == (title, (PIET,), True)
+
+
+def test_work_in_progress_is_suggested_unless_it_is_an_open_action(group):
+    text = (
+        f"{NOTES}Actions\n- Piet is working on the flyer\n- Anna is working on the room"
+    )
+
+    draft = group.preview(2, text).draft
+
+    assert [item.text for item in draft.items] == ["Piet is working on the flyer"]
+    assert len(draft.overlooked) == 1
+
+
+def test_report_in_only_the_words_of_an_action_ticks_it(group):
+    group.save(2, "Action: Piet to order lunch for the spring workshop")
+
+    draft = group.preview(3, f"{NOTES}Actions\n- Lunch is ordered").draft
+
+    assert not draft.items
+    assert [item.numbers for item in draft.to_review if item.selected] == [(4,)]

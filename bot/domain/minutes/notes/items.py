@@ -352,7 +352,9 @@ class ItemCollector:
         is_report = section is NotesSection.ACTIONS and _is_report(
             actions, line, self._reader.people
         )
-        if is_report or (is_prose and not is_owned):
+        if is_report and prose.reports_ongoing_work(line.text):
+            self._collect(replace(action, selected=False), line)
+        elif is_report or (is_prose and not is_owned):
             self._guess(line)
         elif section is NotesSection.DECISIONS or (
             section is NotesSection.MIXED and not is_task

@@ -60,13 +60,16 @@ _PROGRESS = (
     r"(?= (?!(?:still )?(?:to|due|needed|required)\b))"
     r"|not (?:yet|done|ready|\w+ed|\w+ yet)"
 )
+_ONGOING = r"(?:is|are) (?:still )?working on"
 _WORK = re.compile(
     r"(?:[^:]{1,60}: )?(?P<subject>(?:\w+ ){1,3}?)(?:(?:now|already|also) )?"
     rf"(?:ha(?:s|ve) (?:now |already )?{vocabulary.PARTICIPLE}"
-    r"|(?:is|are) (?:still \w+ing|working on)"
+    rf"|(?:is|are) still \w+ing|{_ONGOING}"
     rf"|\w+[^e]ed|got|did|met|spoke|{'|'.join(vocabulary.IRREGULAR)})\b"
 )
 _NEW_WORK = f"(?!asked)(?:{vocabulary.UNDERTAKING})|please|promised|assigned|tasked"
+_NEXT_STEP = re.compile(r",? and (?P<owner>(?:[A-ZÀ-Þ]\w+ ){1,2})?(?=will )")
+_REFERS_BACK = "it|its|them|their|this|these|those|him|her|one|again|rest|others?"
 _NO_PROGRESS = (
     "no (?:news|update|progress)|not (?:yet )?(?:done|finished|ready|started)"
 )
@@ -193,6 +196,24 @@ def reports_work(text: str, people: NameRecogniser) -> bool:
         return False
     subject = match["subject"].strip()
     return subject.lower() in {"we", "everyone"} or people.are_members(subject)
+
+
+def reports_ongoing_work(text: str) -> bool:
+    """Whether a text is like "Anna is working on the flyer"."""
+    return vocabulary.mentions(_ONGOING, text)
+
+
+def without_report(text: str, people: NameRecogniser) -> str:
+    """Shorten "Anna got a quote and will order lunch" to the task and its owner."""
+    step = _NEXT_STEP.search(text)
+    work = _WORK.match(text)
+    if not (step and work and reports_work(text[: step.start()], people)):
+        return text
+    task = text[step.end() :]
+    has_topic = work.start("subject") > 0
+    if has_topic or vocabulary.mentions(_REFERS_BACK, task):
+        return text
+    return f"{step['owner'] or work['subject']}{task}"
 
 
 def reports_delay(text: str) -> bool:

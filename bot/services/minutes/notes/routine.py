@@ -63,7 +63,7 @@ def with_questions(
     )
     items = sorted(others, key=lambda item: item.outcome.due or date.max)
     to_review = islice(_maybe_finished(items, draft), _MAX_TO_REVIEW)
-    draft = _without_reports(replace(draft, to_review=tuple(to_review)))
+    draft = _without_reports(replace(draft, to_review=tuple(to_review)), items)
     if draft.is_template:
         return draft
     return _with_dropped(work, _with_changes(work, draft, items, names), items)
@@ -121,13 +121,15 @@ def _maybe_finished(
             yield replace(item, selected=item in finished)
 
 
-def _without_reports(draft: NotesDraft) -> NotesDraft:
-    """Drop items such as "The survey is done" if the list has that action ticked."""
+def _without_reports(draft: NotesDraft, actions: Sequence[NotesItem]) -> NotesDraft:
+    """Drop reports of progress, and "The survey is done" if that action is ticked."""
     ticked = [item for item in draft.to_review if item.selected]
 
     def is_settled(item: NotesItem) -> bool:
         if item.is_decision or item.numbers:
             return False
+        if reports.is_progress_on(item, actions):
+            return True
         is_report = item.is_done or not (item.selected or item.owners)
         return is_report and any(reports.finished_actions(item.text, ticked))
 
