@@ -20,6 +20,7 @@ _NUMBERED = re.compile(r"\d{1,2}[.)] ")
 _LABELLED = re.compile(r"[A-Z][\w -]{2,50}: [A-Z].*\.")
 # A few words, without the punctuation of a sentence or the number of a record.
 _TOPIC = re.compile(r"[^\W\d][\w'&/-]*(?: [\w'&/-]+){0,5}:?")
+_SENTENCE_END = re.compile(r"\.(?: \([AD]-\d[^()]*\))?$")
 _BRIEF_TOPIC = re.compile(r"[A-Z]\w+(?: \w+)?(?<!ed)(?<!done)(?<! ok)")
 
 
@@ -87,6 +88,6 @@ def _is_heading(line: str, above: str, below: str, agenda: Collection[str]) -> b
         return False
     if title != line or title.endswith(":") or title.casefold() in agenda:
         return True
-    if above.endswith(".") and _BRIEF_TOPIC.fullmatch(title):
+    if _SENTENCE_END.search(above) and _BRIEF_TOPIC.fullmatch(title):
         return True
-    return below.startswith("- ") or (not above and below.endswith("."))
+    return below.startswith("- ") or bool(not above and _SENTENCE_END.search(below))

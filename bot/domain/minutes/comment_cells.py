@@ -18,7 +18,11 @@ from bot.domain.minutes.notes.vocabulary import PARTICIPLE, mentions
 _HANDOVER = r"(?:tak\w+|took|hand\w*) (?:\w+ ){0,3}?over|reassigned"
 CHANGE = (
     rf"{_HANDOVER}|postpon\w+|delayed|pushed|slipped|"
-    "extended|moved|new (?:date|deadline)|needs? (?:until|till|more time)|try again"
+    "extended|moved|new (?:date|deadline)|needs? (?:until|till)|more time|try again"
+)
+# In a report on an action, any deadline may be a new one.
+_CHANGE_IN_REPORT = (
+    rf"{CHANGE}|deadline|(?:by|before|until) (?:the )?(?:\d\w*|\w+day|end)"
 )
 _MAX_WORDS = 60
 _MAX_LINES = 50
@@ -57,21 +61,33 @@ def with_hints(
     return replace(item, hinted=hinted)
 
 
-def find_comments(items: Sequence[NotesItem], text: str) -> Iterator[NotesItem]:
-    """Return the actions that a sentence may postpone or hand over, with its words."""
-    lines = (line for line in text.split("\n") if mentions(CHANGE, line))
+def find_comments(
+    items: Sequence[NotesItem], text: str, reports: Sequence[str] = ()
+) -> Iterator[NotesItem]:
+    """Return the actions that a sentence may postpone or hand over, with its words.
+
+    ``reports`` are the passages that are known to report on an action.
+    """
+
+    def signs_for(line: str) -> str:
+        is_report = any(report in line for report in reports)
+        return _CHANGE_IN_REPORT if is_report else CHANGE
+
+    lines = (line for line in text.split("\n") if mentions(signs_for(line), line))
     comments: dict[int, str] = {}
     for line in islice(lines, _MAX_LINES):
+        signs = signs_for(line)
         sentences = split_statements(line[:MAX_ITEM_LENGTH].strip(" -*•◦"))
         for before, sentence in pairwise(["", *sentences]):
-            if mentions(CHANGE, sentence) and not mentions(NEXT_DATE, sentence):
-                for at in _best_fit(items, sentence) or _best_fit(items, before):
+            if mentions(signs, sentence) and not mentions(NEXT_DATE, sentence):
+                for at in best_fit(items, sentence) or best_fit(items, before):
                     comments[at] = f"{comments.get(at, '')} {sentence}".strip()
     return (replace(items[at], comment=words) for at, words in comments.items())
 
 
-def _best_fit(items: Sequence[NotesItem], sentence: str) -> list[int]:
+def best_fit(items: Sequence[NotesItem], sentence: str) -> list[int]:
     """Return the indexes of the actions that share the most words with a sentence."""
+    sentence = sentence.replace(" not ", " ")  # it has the same stem as "note"
     words = keywords(sentence)
     # A name counts for less: "Clara said" isn't about "Send the logo to Clara".
     ordinary = keywords(" ".join(filter(str.islower, sentence.split())))

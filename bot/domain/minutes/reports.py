@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from itertools import islice
 
 from bot.domain.minutes.approvals import Approval, only_approves_minutes
+from bot.domain.minutes.comment_cells import best_fit
 from bot.domain.minutes.drafts import NotesItem
 from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.duplicates import keywords
@@ -31,6 +32,14 @@ _IS_FINISHED = re.compile(
     rf"(?i)(.+?){_IS} {_FINISHED}(?:\W*$|, )"
     r"|.*\b(?:(?:has|have) (?:finished|completed)|(?:finished|completed) the) (.+)"
 )
+_CLAUSE_END = re.compile(r"[,;] | and | (?:says|said|reported|confirmed|me|us) that ")
+_LABELLED_DONE = re.compile(rf"(?i)\W*(.+?)(?::| -) .*, {_FINISHED}\W*")
+# What else shows that a task is finished, by the task's verb.
+_RESULTS = {
+    "write|draft|prepare|make|create|set|build|design": "ready|up|live|online",
+    "send|circulate|distribute": "(?:went|gone) out",
+}
+_ANY_RESULT = "|".join((_FINISHED, vocabulary.PARTICIPLE, *_RESULTS.values()))
 _NOT_NEEDED = "no longer (?:needed|required|relevant)|(?:is|are|was|were) dropped"
 _IS_DROPPED = re.compile(rf"(?i)\W*we drop ([^,;]+)|(.+?){_IS} (?:{_NOT_NEEDED})")
 _PREPOSITION = re.compile(" (?:of|for|from|to|into|in|on|at|with|about) ")
@@ -38,6 +47,11 @@ _PARTICIPLE = re.compile(
     r"\b(?:has|have|been|is|are|was|were|(?P<subject>s?he|[A-ZÀ-Þ]\w+))"
     rf" (?P<verb>{vocabulary.PARTICIPLE})\b"
 )
+_STATEMENT = re.compile(
+    rf"(?i)^(?:\w+ ){{0,2}}(?:{vocabulary.PARTICIPLE}|got|did|is|are|was|were|has|have)"
+    r"\b|[.:] \w"
+)
+_DIGITS = re.compile(r"\b\d\b")
 _ALL = "all|each|every"
 # Before a word in lower case, so not the day in "3 May".
 _QUANTITY = re.compile(
@@ -58,7 +72,7 @@ def approves(text: str, minutes: Approval) -> bool:
 
 def finished_actions(text: str, actions: Sequence[NotesItem]) -> Iterator[NotesItem]:
     """Yield the actions that notes plainly report as done."""
-    for sentence in _firm_sentences(text, f"{_FINISHED}|{vocabulary.PARTICIPLE}"):
+    for sentence in _firm_sentences(text, _ANY_RESULT):
         yield from _only([a for a in actions if _finishes(sentence, a.outcome.text)])
 
 
@@ -68,6 +82,21 @@ def dropped_actions(text: str, actions: Sequence[NotesItem]) -> Iterator[NotesIt
         if report := _IS_DROPPED.match(sentence):
             phrase = report[1] or report[2]
             yield from _only([a for a in actions if _names(phrase, a.outcome.text)])
+
+
+def reported_actions(item: NotesItem, actions: Sequence[NotesItem]) -> list[NotesItem]:
+    """Return the actions that an item most likely reports on, if it is a report."""
+    if item.numbers or item.row or not is_report(item):
+        return []
+    return [actions[at] for at in best_fit(actions, f"{item.written} {item.text}")]
+
+
+def is_report(item: NotesItem) -> bool:
+    """Whether a line among the earlier actions only says how things stand."""
+    is_statement = _STATEMENT.search(item.text)
+    is_task = starts_with_verb(item.text) or (item.owners and not is_statement)
+    is_stated = item.is_cancelled or (item.selected and not item.is_done)
+    return item.is_review and not (is_task or is_stated)
 
 
 def is_progress_on(item: NotesItem, actions: Sequence[NotesItem]) -> bool:
@@ -87,6 +116,10 @@ def _finishes(sentence: str, task: str) -> bool:
     """Whether a sentence is like "The list is done" or "It has been drafted"."""
     if _is_partial(sentence, task):
         return False
+    if any(_states_result(clause, task) for clause in _CLAUSE_END.split(sentence)):
+        return True
+    if labelled := _LABELLED_DONE.fullmatch(sentence):
+        return _names(labelled[1], task)
     report = _IS_FINISHED.match(sentence)
     if report and _names((report[1] or report[2]).rpartition(", so ")[2], task):
         return True
@@ -105,10 +138,24 @@ def _finishes(sentence: str, task: str) -> bool:
             # "Anna updated the group on the website" doesn't update the website.
             if participle["subject"]:
                 is_named &= _names(_PREPOSITION.split(result)[0], task)
-            return is_named or _names(result, task) or _names(sentence, task)
+            return is_named or _names(result, task)
     if report and report[2]:  # "the outline of the summary" isn't the summary
         is_named &= bool(_stems(report[2].partition(" of ")[0]) & _stems(task))
     return is_named and bool(report)
+
+
+def _states_result(clause: str, task: str) -> bool:
+    """Whether a clause has only a task's words and its result: "The page is live"."""
+    verb = task.partition(" ")[0].lower()
+    results = [_FINISHED, rf"{re.escape(verb.removesuffix('e'))}\w?ed"]
+    results += [words for verbs, words in _RESULTS.items() if re.fullmatch(verbs, verb)]
+    stated = re.fullmatch(
+        rf"(?i)\W*(?:(?:\w+ )?(?:has )?finished (.+?)"
+        rf"|(?:both )?(.+?){_IS} (?:{'|'.join(results)})(?: (?:on|last) .+)?)\W*",
+        clause,
+    )
+    has_steps = " and " in task and starts_with_verb(task.rpartition(" and ")[2])
+    return bool(stated and not has_steps and _names(stated[1] or stated[2], task))
 
 
 def _is_partial(sentence: str, task: str) -> bool:
@@ -117,7 +164,11 @@ def _is_partial(sentence: str, task: str) -> bool:
     reported = _quantities(sentence)
     is_short_of_all = mentions(_ALL, task) and not mentions(_ALL, sentence)
     differs = bool(reported) and (is_short_of_all or not wanted <= reported)
-    return differs or mentions("so far", sentence)
+    # "Chapter 1" is only one of "chapters 1 and 2".
+    parts = {*_DIGITS.findall(task)}
+    named = parts.intersection(_DIGITS.findall(sentence))
+    lacks_part = bool(named) and named != parts
+    return differs or lacks_part or mentions("so far", sentence)
 
 
 def _quantities(text: str) -> set[str]:

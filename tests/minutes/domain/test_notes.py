@@ -169,9 +169,9 @@ def test_non_items_are_not_selected(text):
 
 
 def test_guesses_from_prose_are_unselected():
-    notes = parse("We agreed that the fee stays. Anna will ask the board. It rained.")
+    notes = parse("We agreed that fees matter. Anna will ask the board. It rained.")
     assert [(d.text, d.selected) for d in notes.decisions] == [
-        ("We agreed that the fee stays", False)
+        ("We agreed that fees matter", False)
     ]
     assert [(a.owners, a.text, a.selected) for a in notes.actions] == [
         (("Anna",), "Ask the board", False)

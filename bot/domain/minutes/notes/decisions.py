@@ -87,11 +87,15 @@ class DecisionCollector:
     def decisions(self) -> tuple[ProposedDecision, ...]:
         """Return the decisions, each once.
 
-        "The team decided ..." is only a guess where the notes mark their decisions.
+        "The team decided ..." is only a guess where the notes mark their decisions, as
+        a recap's summary has that wording. "We decided ..." is the writer's own.
         """
         marked = {d.agenda_item for n, d in self._stated if d.selected and n >= 0}
         clear = [
-            ProposedDecision(text=d.text, selected=not marked & {"", d.agenda_item})
+            ProposedDecision(
+                text=d.text,
+                selected=d.text.startswith("We ") or not marked & {"", d.agenda_item},
+            )
             for d in self._clear
         ]
         # Each sentence counts as its own list, because a recap repeats its summary.

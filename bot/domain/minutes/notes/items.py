@@ -352,9 +352,8 @@ class ItemCollector:
         is_report = section is NotesSection.ACTIONS and _is_report(
             actions, line, self._reader.people
         )
-        if is_report and prose.reports_ongoing_work(line.text):
-            self._collect(replace(action, selected=False), line)
-        elif is_report or (is_prose and not is_owned):
+        is_ongoing = is_report and prose.reports_ongoing_work(line.text)
+        if (is_report and not is_ongoing) or (is_prose and not is_owned):
             self._guess(line)
         elif section is NotesSection.DECISIONS or (
             section is NotesSection.MIXED and not is_task
@@ -370,7 +369,7 @@ class ItemCollector:
                 self._is_ahead(action)
                 and prose.find_assignment(line.text, self._reader.people)
             )
-            is_new = is_item and not is_old
+            is_new = is_item and not (is_old or is_ongoing)
             if self._subheading and is_done(self._subheading[0].text):  # "Completed"
                 action = replace(action, is_done=True)
             for entry in actions if actions[1:] else [action]:

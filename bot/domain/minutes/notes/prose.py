@@ -14,7 +14,7 @@ _MAX_SUBJECT = 60
 _CLOSING_TEXT = 10_000
 _MAX_TOPIC = 200
 _COMMITS = rf" (?:{vocabulary.WILL}|{vocabulary.WILL_IN_SENTENCE}) "
-_TENTATIVE = frozenset({"can", "could", "would", "should"})
+_TENTATIVE = frozenset({"can", "could", "would"})
 # Recaps put a topic first, and minutes an introduction such as "After discussion,".
 _OPENING = (
     r"(?:[^:.]{1,80}: )?(?:(?:after|following|finally|ultimately)[^,]{0,60}?,? )?"
@@ -24,7 +24,7 @@ _GROUP_DECIDES = (
     r"(?: has| have| also| then| unanimously| ultimately| therefore| all)* "
     r"(?:(?P<firm>(?:decided|resolved|voted) (?:to|not|that|on|against)"
     r"|approved|adopted|settled on)"
-    r"|agreed (?:(?P<to>to|not to)|that|on)) (?P<rest>.+)"
+    r"|agreed (?:(?P<to>to|not to)|that|on)|(?<=we )agreed) (?P<rest>.+)"
 )
 _IMPERSONAL = (
     rf"\b(?:{vocabulary.IT_WAS_DECIDED}(?=,? \S+ \S)"
@@ -79,7 +79,7 @@ _SUBJECT_DELAYED = rf"^\w+ \w+:? (?:still )?(?:{_NO_PROGRESS})"
 _NEW_TIME = re.compile(
     rf"(?i)\b{_RESCHEDULED} .*?\b(?:to|until) (.+?)(?: because |\.?$)"
 )
-_MODAL = r"\b(?:will|would|shall|should|must)\b"
+_MODAL = r"\b(?:will|would|shall|should|must|stays?|remains?)\b"
 
 
 def split_statements(text: str) -> list[str]:
@@ -141,6 +141,9 @@ def is_commitment(sentence: str, people: NameRecogniser) -> bool:
     if verb is None or verb[0].strip() in _TENTATIVE or is_announcement(sentence):
         return False
     subject = sentence[: verb.start()]
+    if verb[0] == " should ":
+        is_member = people.are_members(subject) and not means_everyone(subject)
+        return is_member and starts_with_verb(sentence[verb.end() :])
     if "agreed" in verb[0] and (
         means_everyone(subject)
         or pattern(vocabulary.GROUP).fullmatch(fold_aligned(subject))

@@ -57,16 +57,16 @@ def with_questions(
     if status is MinutesStatus.CIRCULATED:
         return draft
     ticked = (item for item in draft.items if item.selected and not item.is_decision)
-    stated = {number for item in ticked for number in item.records}
+    stated = {n for item in ticked if not _is_mention(item) for n in item.records}
     others = (
         i for i in _open_actions(work, draft, meeting) if stated.isdisjoint(i.numbers)
     )
     items = sorted(others, key=lambda item: item.outcome.due or date.max)
     to_review = islice(_maybe_finished(items, draft), _MAX_TO_REVIEW)
-    draft = _without_reports(replace(draft, to_review=tuple(to_review)), items)
-    if draft.is_template:
-        return draft
-    return _with_dropped(work, _with_changes(work, draft, items, names), items)
+    draft = replace(draft, to_review=tuple(to_review))
+    if not draft.is_template:
+        draft = _with_dropped(work, _with_changes(work, draft, items, names), items)
+    return _without_reports(draft, items)
 
 
 def with_unanswered_changes(
@@ -112,34 +112,51 @@ def _maybe_finished(
     """Yield the actions that were due, and any others that free notes touch on."""
     text = _free_text(draft)
     written = set[str]().union(*map(keywords, text.split("\n")))
-    finished = [*reports.finished_actions(text, _unlinked(items, draft))]
+    lines = _reports_on(items, draft)
+    reported = [
+        each for line in lines for each in reports.reported_actions(line, items)
+    ]
+    stated = "\n".join([text, *(f"{line.text} done" for line in lines if line.is_done)])
+    finished = [*reports.finished_actions(stated, _unlinked(items, draft))]
     for item in items:
         words = keywords(item.outcome.text)
         is_due = (item.outcome.due or date.max) <= draft.held_on
         is_touched = len(words & written) > len(words) * _SHARE_OF_WORDS
-        if is_due or is_touched or item in finished:
+        if is_due or is_touched or item in finished or item in reported:
             yield replace(item, selected=item in finished)
+
+
+def _reports_on(actions: Sequence[NotesItem], draft: NotesDraft) -> list[NotesItem]:
+    return [item for item in draft.items if reports.reported_actions(item, actions)]
 
 
 def _without_reports(draft: NotesDraft, actions: Sequence[NotesItem]) -> NotesDraft:
     """Drop reports of progress, and "The survey is done" if that action is ticked."""
     ticked = [item for item in draft.to_review if item.selected]
+    reported = _reports_on(actions, draft)
 
     def is_settled(item: NotesItem) -> bool:
         if item.is_decision or item.numbers:
             return False
-        if reports.is_progress_on(item, actions):
+        if item in reported or reports.is_progress_on(item, actions):
             return True
-        is_report = item.is_done or not (item.selected or item.owners)
-        return is_report and any(reports.finished_actions(item.text, ticked))
+        is_remark = item.is_done or not (item.selected or item.owners)
+        return is_remark and any(reports.finished_actions(item.text, ticked))
 
     return replace(draft, items=tuple(i for i in draft.items if not is_settled(i)))
 
 
 def _unlinked(actions: Sequence[NotesItem], draft: NotesDraft) -> list[NotesItem]:
     """Leave out actions with an item of their own, which may be unticked on purpose."""
-    linked = draft.actions
+    own = (item for item in draft.items if not (item.is_decision or _is_mention(item)))
+    linked = {number for item in own for number in item.records}
     return [each for each in actions if linked.isdisjoint(each.numbers)]
+
+
+def _is_mention(item: NotesItem) -> bool:
+    """Whether a line such as "Room booked" is linked to an action, with no status."""
+    has_status = item.is_open or item.is_carried_forward or item.is_done or item.row
+    return item.is_review and item.selected and item.is_unchanged and not has_status
 
 
 def _free_text(draft: NotesDraft) -> str:
@@ -176,7 +193,8 @@ def _with_changes(
     names: SlackNames,
 ) -> NotesDraft:
     """Ask about the sentences that may postpone an open action, or hand it over."""
-    found = find_comments(actions, draft.text)
+    passages = [item.text for item in _reports_on(actions, draft)]
+    found = find_comments(actions, draft.text, passages)
     rows = tuple(replace(item, is_done=False, selected=True) for item in found)
     if not rows:
         return draft
@@ -319,7 +337,8 @@ def _is_suggested(item: NotesItem) -> bool:
         ref.startswith(LAST_MINUTES)
         for ref in mentioned_approvals(f"{item.agenda_item}\n{item.text}")
     )
-    is_remark = (item.is_review and not item.owners) or mentions(NEXT_DATE, item.text)
+    is_old = reports.is_report(item) or (item.is_review and not item.owners)
+    is_remark = is_old or mentions(NEXT_DATE, item.text)
     return is_open and not (is_ruled_out or is_remark or is_approval)
 
 

@@ -1,0 +1,120 @@
+"""Notes that go through the open actions change those actions, and add no copies."""
+
+from datetime import date
+
+import pytest
+
+from support.meetings.monthly_minutes import after_first_minutes, table
+
+pytestmark = pytest.mark.extended
+
+ROWS = (
+    "1 | Draft the table of contents for the guide | Piet | 1 February 2027 | Open",
+    "2 | Collect 5 tenders from Irish hospitals | Anna Tamm | 1 February 2027 | Open",
+    "3 | Book the Zoom webinar licence | Anna Tamm | 1 July 2027 | Open",
+    "4 | Make the registration page | Piet | 1 February 2027 | Open",
+    "5 | Write chapter 1 and 2 | Piet | 1 July 2027 | Open",
+    "6 | Find two buyers as speakers | Anna Tamm | 1 February 2027 | Open",
+)
+REVIEW = "Present: Anna Tamm\n\nActions from last time\n- "
+
+
+@pytest.fixture
+def group(database):
+    return after_first_minutes(database, table(*ROWS))
+
+
+def test_report_on_an_action_is_left_to_the_checklist(group):
+    cases = {
+        "Table of contents: Piet sent it round on 28 Jan, done. Thanks!": (1, True),
+        "Zoom licence booked.": (3, True),
+        "Tenders - done (Anna), we discussed them, see below": (2, True),
+        "Piet mailed me that both chapters are finished and in the folder": (5, True),
+        "Anna got the last two tenders, all 5 are now in the folder.": (2, False),
+        "Tenders - Anna has 3 of the 5, still waiting for the others": (2, False),
+        "Speakers - one confirmed, Anna is still looking for another.": (6, False),
+        "Chapters: Piet has started": (5, False),
+    }
+    for line, (number, is_done) in cases.items():
+        draft = group.preview(2, REVIEW + line).draft
+
+        assert not [item.text for item in draft.items if not item.numbers], line
+        listed = {each.numbers[0]: each.selected for each in draft.unmentioned.values()}
+        assert listed.pop(number) == is_done, line
+        assert not any(listed.values()), line
+
+
+def test_reported_action_is_closed_and_stays_closed_when_notes_are_resent(group):
+    text = f"{REVIEW}Zoom licence booked.\n- Table of contents: Piet sent it, done."
+
+    group.save(2, text)
+    group.save(2, f"{text}\n\nIt rained.")
+
+    assert group.statuses() == ["done", "open", "done", "open", "open", "open"]
+
+
+@pytest.mark.parametrize(
+    ("line", "number", "day"),
+    [
+        ("Second speaker not found yet, Anna asks for more time, now 23 April", 6, 23),
+        ("Registration page is nearly ready. Piet will finish it by 16 April.", 4, 16),
+    ],
+)
+def test_new_date_in_a_report_is_a_question(group, line, number, day):
+    view = group.preview(2, REVIEW + line)
+    assert [item.numbers for item in view.draft.items] == [(number,)]
+
+    group.confirm(group.reply(view, "yes"))
+
+    assert group.actions()[number - 1].due_on == date(2027, 4, day)
+
+
+def test_not_is_no_mention_of_a_note(group):
+    group.save(2, "Action: Piet to draft the concept note")
+
+    draft = group.preview(3, f"{REVIEW}Speaker not found, postponed to 23 April").draft
+
+    assert [item.numbers for item in draft.items] == [(6,)]
+
+
+def test_saving_does_not_suggest_a_report_as_an_action(group):
+    draft = group.preview(2, f"{REVIEW}Anna got the posters, they look good").draft
+
+    assert [item.selected for item in draft.items] == [False]
+    assert not draft.overlooked
+
+
+def test_new_task_among_the_reports_is_still_offered(group):
+    draft = group.preview(2, f"{REVIEW}Piet to thank the speakers").draft
+
+    assert [item.text for item in draft.overlooked.values()] == ["Thank the speakers"]
+
+
+def test_topic_is_a_heading_above_a_sentence_with_a_number(group):
+    group.save(2, "It rained.\n\nSurvey\nPiet will analyse the survey by 3 May.")
+
+    assert "### Survey" in group.printed(2)
+
+
+def test_own_decision_is_ticked_beside_marked_ones(group):
+    text = (
+        "Agreed that we print it.\n\nWe decided to hold the webinar on 20 May.\n\n"
+        "We agreed the survey stays open. We agreed the room was cold."
+    )
+
+    ticks = [item.selected for item in group.preview(2, text).draft.items]
+
+    assert ticks == [True, True, True, False]
+
+
+def test_loosely_worded_task_of_a_member_is_offered(group):
+    cases = {
+        "Piet writes a concept note for next meeting.": [True],
+        "Piet should send the template to everyone (I will tell him).": [False],
+        "Piet sent the slides for next meeting.": [],
+        "Hospitals should send the template.": [],
+        "Piet should know.": [],
+    }
+    for line, ticks in cases.items():
+        items = group.preview(2, f"Present: Anna Tamm\n\n{line}").draft.items
+        assert [item.selected for item in items] == ticks, line
