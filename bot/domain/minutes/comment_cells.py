@@ -15,7 +15,10 @@ from bot.domain.minutes.notes.models import MAX_ITEM_LENGTH
 from bot.domain.minutes.notes.prose import NEXT_DATE, split_statements
 from bot.domain.minutes.notes.vocabulary import PARTICIPLE, mentions
 
-_HANDOVER = r"(?:tak\w+|took|hand\w*) (?:\w+ ){0,3}?over|reassigned"
+_HANDOVER = (
+    r"(?:tak\w+|took|hand\w*) (?:\w+ ){0,3}?over|reassigned"
+    "|instead of (?:me|him|her)|continues? with (?:it|this)"
+)
 CHANGE = (
     rf"{_HANDOVER}|postpon\w+|delayed|pushed|slipped|"
     "extended|moved|new (?:date|deadline)|needs? (?:until|till)|more time|try again"

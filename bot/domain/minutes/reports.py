@@ -12,7 +12,11 @@ from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.duplicates import keywords
 from bot.domain.minutes.notes.models import MAX_ITEM_LENGTH
 from bot.domain.minutes.notes.people import starts_with_verb
-from bot.domain.minutes.notes.prose import reports_ongoing_work, split_statements
+from bot.domain.minutes.notes.prose import (
+    gives_work,
+    reports_ongoing_work,
+    split_statements,
+)
 from bot.domain.minutes.notes.vocabulary import mentions
 
 _MAX_LINES = 150
@@ -36,7 +40,9 @@ _CLAUSE_END = re.compile(r"[,;] | and | (?:says|said|reported|confirmed|me|us) t
 _LABELLED_DONE = re.compile(rf"(?i)\W*(.+?)(?::| -) .*, {_FINISHED}\W*")
 # What else shows that a task is finished, by the task's verb.
 _RESULTS = {
-    "write|draft|prepare|make|create|set|build|design": "ready|up|live|online",
+    "write|draft|prepare|make|create|set|build|design": (
+        "ready|(?<=is )up|live|online|sent"
+    ),
     "send|circulate|distribute": "(?:went|gone) out",
 }
 _ANY_RESULT = "|".join((_FINISHED, vocabulary.PARTICIPLE, *_RESULTS.values()))
@@ -47,10 +53,10 @@ _PARTICIPLE = re.compile(
     r"\b(?:has|have|been|is|are|was|were|(?P<subject>s?he|[A-ZÀ-Þ]\w+))"
     rf" (?P<verb>{vocabulary.PARTICIPLE})\b"
 )
-_STATEMENT = re.compile(
-    rf"(?i)^(?:\w+ ){{0,2}}(?:{vocabulary.PARTICIPLE}|got|did|is|are|was|were|has|have)"
-    r"\b|[.:] \w"
-)
+_FINITE_VERB = rf"(?:{vocabulary.PARTICIPLE}|got|did|is|are|was|were|ha(?:s|ve|d))"
+_STATEMENT = re.compile(rf"(?i)^(?:\w+ ){{0,2}}{_FINITE_VERB}\b|[.:] \w")
+# Words for only a part or a stage of some work.
+_PARTS = "draft outline part version section chapter structure plan idea"
 _DIGITS = re.compile(r"\b\d\b")
 _ALL = "all|each|every"
 # Before a word in lower case, so not the day in "3 May".
@@ -86,17 +92,60 @@ def dropped_actions(text: str, actions: Sequence[NotesItem]) -> Iterator[NotesIt
 
 def reported_actions(item: NotesItem, actions: Sequence[NotesItem]) -> list[NotesItem]:
     """Return the actions that an item most likely reports on, if it is a report."""
-    if item.numbers or item.row or not is_report(item):
+    if item.numbers or item.row or item.entry or item.is_decision:
         return []
-    return [actions[at] for at in best_fit(actions, f"{item.written} {item.text}")]
+    if not (is_report(item) or _may_be_report(item)):
+        return []
+    found = [actions[at] for at in best_fit(actions, _wording(item))]
+    return found if item.is_review else [a for a in found if _is_about(item, a)]
 
 
 def is_report(item: NotesItem) -> bool:
     """Whether a line among the earlier actions only says how things stand."""
-    is_statement = _STATEMENT.search(item.text)
-    is_task = starts_with_verb(item.text) or (item.owners and not is_statement)
+    if starts_with_verb(item.text):  # which may be a noun: "List of courses: ..."
+        is_task = bool(item.owners) or ": " not in item.text
+    else:
+        is_task = bool(item.owners) and not _STATEMENT.search(item.text)
     is_stated = item.is_cancelled or (item.selected and not item.is_done)
     return item.is_review and not (is_task or is_stated)
+
+
+def _may_be_report(item: NotesItem) -> bool:
+    """Whether a line among the new actions states a fact, and assigns nothing."""
+    is_task = starts_with_verb(item.text) or gives_work(item.text)
+    is_fact = item.is_done or mentions(rf"(?<= ){_FINITE_VERB}", item.text)
+    return is_fact and not (is_task or item.is_review or item.is_cancelled)
+
+
+def _wording(item: NotesItem) -> str:
+    # The topic in "Speakers - one confirmed" is read as an unknown owner.
+    return f"{item.written} {item.text}".strip()
+
+
+def _is_about(report: NotesItem, action: NotesItem) -> bool:
+    """Whether a report has several of an action's words, including a main one."""
+    task = action.outcome.text
+    shared = _stems(_wording(report)) & _stems(task)
+    return len(shared) > 1 and bool(shared & _stems(_PREPOSITION.split(task)[0]))
+
+
+def finished_by(
+    report: NotesItem, actions: Sequence[NotesItem], text: str
+) -> list[NotesItem]:
+    """Return the action that a report in these notes finishes, if that is plain."""
+    # An item's text starts with a capital, and lacks its status and due date.
+    line = next((each for each in text.split("\n") if report.text[1:] in each), "")
+    if not line or "?" in line or mentions(_IN_DOUBT, line):
+        return []
+    for action in _only(reported_actions(report, actions)):
+        task = action.outcome.text
+        parts = (_stems(line) - _stems(task)) & _stems(_PARTS)
+        is_whole = not (_is_partial(line, task) or parts)
+        has_result = mentions(f"{_results_of(task)}|ok", line) and not _has_steps(task)
+        is_named = _is_about(report, action) or _names(report.text, task)
+        if is_named and is_whole and (report.is_done or has_result):
+            return [action]
+    return []
 
 
 def is_progress_on(item: NotesItem, actions: Sequence[NotesItem]) -> bool:
@@ -146,16 +195,27 @@ def _finishes(sentence: str, task: str) -> bool:
 
 def _states_result(clause: str, task: str) -> bool:
     """Whether a clause has only a task's words and its result: "The page is live"."""
-    verb = task.partition(" ")[0].lower()
-    results = [_FINISHED, rf"{re.escape(verb.removesuffix('e'))}\w?ed"]
-    results += [words for verbs, words in _RESULTS.items() if re.fullmatch(verbs, verb)]
     stated = re.fullmatch(
-        rf"(?i)\W*(?:(?:\w+ )?(?:has )?finished (.+?)"
-        rf"|(?:both )?(.+?){_IS} (?:{'|'.join(results)})(?: (?:on|last) .+)?)\W*",
+        r"(?i)\W*(?:(?:\w+ )?(?:has )?finished (.+?)"
+        rf"|(?:both )?(.+?){_IS} (?:{_results_of(task)})(?: (?:on|last) .+)?)\W*",
         clause,
     )
-    has_steps = " and " in task and starts_with_verb(task.rpartition(" and ")[2])
-    return bool(stated and not has_steps and _names(stated[1] or stated[2], task))
+    if stated is None or _has_steps(task):
+        return False
+    return _names(stated[1] or stated[2], task)
+
+
+def _results_of(task: str) -> str:
+    """Return a pattern for the words that say that a task is finished."""
+    verb = task.partition(" ")[0].lower()
+    irregular = [past for past, base in vocabulary.IRREGULAR.items() if base == verb]
+    regular = rf"{re.escape(verb.removesuffix('e'))}\w?ed"
+    others = [words for verbs, words in _RESULTS.items() if re.fullmatch(verbs, verb)]
+    return "|".join((_FINISHED, regular, *irregular, *others))
+
+
+def _has_steps(task: str) -> bool:
+    return " and " in task and starts_with_verb(task.rpartition(" and ")[2])
 
 
 def _is_partial(sentence: str, task: str) -> bool:

@@ -34,6 +34,15 @@ def test_report_on_an_action_is_left_to_the_checklist(group):
         "Tenders - Anna has 3 of the 5, still waiting for the others": (2, False),
         "Speakers - one confirmed, Anna is still looking for another.": (6, False),
         "Chapters: Piet has started": (5, False),
+        "List of tenders: Anna has two, the others are missing": (2, False),
+        "Registration page ok, everybody has access": (4, True),
+        "Piet sent the table of contents, thanks.": (1, True),
+        "Anna booked the licence for Zoom yesterday - 790 EUR": (3, True),
+        "Buyers as speakers confirmed finally (Dr Maier). Closed.": (6, True),
+        "Anna asked Zoom about the licence": (3, False),
+        "Piet made a draft of the registration page": (4, False),
+        "Piet showed the registration page, ok apart from the logo": (4, False),
+        "Bill for the Irish hospitals - done": (2, False),
     }
     for line, (number, is_done) in cases.items():
         draft = group.preview(2, REVIEW + line).draft
@@ -69,6 +78,34 @@ def test_new_date_in_a_report_is_a_question(group, line, number, day):
     assert group.actions()[number - 1].due_on == date(2027, 4, day)
 
 
+def test_report_under_any_heading_starts_unticked_and_stays_so(group):
+    text = (
+        "Present: Anna Tamm\n\nFollow up:\n"
+        "- Anna had a call about the Irish tenders, they were positive\n"
+        "- registration page: Piet presented the first half. Rest by 30 April\n"
+        "- Piet to test the registration page when it is finished\n"
+        "- poster for the Zoom webinar - Piet"
+    )
+
+    view = group.preview(2, text)
+    assert not view.draft.overlooked
+    group.confirm(group.reply(view, "yes"))
+    group.save(2, f"{text}\n\nIt rained.")
+
+    actions = group.actions()
+    assert actions[3].due_on == date(2027, 4, 30)
+    assert [action.title[:6] for action in actions[len(ROWS) :]] == ["Test t", "Poster"]
+
+
+def test_handover_in_other_words_is_a_question(group):
+    for line in (
+        "Tenders: I did not manage. Piet knows them so he will do it instead of me.",
+        "tenders: one is still open. Anna is on leave so Piet continues with this.",
+    ):
+        (item,) = group.preview(2, REVIEW + line).draft.items
+        assert item.hinted.owners == ("T0PLAYGROUND.UOTHER",), line
+
+
 def test_not_is_no_mention_of_a_note(group):
     group.save(2, "Action: Piet to draft the concept note")
 
@@ -99,12 +136,13 @@ def test_topic_is_a_heading_above_a_sentence_with_a_number(group):
 def test_own_decision_is_ticked_beside_marked_ones(group):
     text = (
         "Agreed that we print it.\n\nWe decided to hold the webinar on 20 May.\n\n"
-        "We agreed the survey stays open. We agreed the room was cold."
+        "We go for the October call. We agreed the survey stays open. "
+        "We agreed the room was cold."
     )
 
     ticks = [item.selected for item in group.preview(2, text).draft.items]
 
-    assert ticks == [True, True, True, False]
+    assert ticks == [True, True, True, True, False]
 
 
 def test_loosely_worded_task_of_a_member_is_offered(group):
@@ -112,9 +150,24 @@ def test_loosely_worded_task_of_a_member_is_offered(group):
         "Piet writes a concept note for next meeting.": [True],
         "Piet should send the template to everyone (I will tell him).": [False],
         "Piet sent the slides for next meeting.": [],
+        "New:\n- flyer for the fair - Piet, 28 April": [True],
+        "- talk at the fair - Piet, 3 February": [],
         "Hospitals should send the template.": [],
         "Piet should know.": [],
     }
     for line, ticks in cases.items():
         items = group.preview(2, f"Present: Anna Tamm\n\n{line}").draft.items
         assert [item.selected for item in items] == ticks, line
+
+
+def test_deadline_leaves_the_title_of_a_listed_task(group):
+    cases = {
+        "Piet to list the courses, before next meeting": ("List the courses", None),
+        "Piet to ask for an info meeting before end of March": (
+            "Ask for an info meeting",
+            date(2027, 3, 31),
+        ),
+    }
+    for line, expected in cases.items():
+        (item,) = group.preview(2, f"To do:\n- {line}").draft.items
+        assert (item.text, item.due) == expected

@@ -134,7 +134,16 @@ def _is_modified(run: Sequence[Token], start: int, end: int, lead: Lead) -> bool
     after = _next_kind(run[end:])
     if after not in _PHRASE_STARTS or before is TokenKind.QUALIFIER:
         return True
+    if _ends_with_new_meeting(run[:start]):
+        return False
     return not lead[1:] and _SEQUENCE.issuperset(lead) and before not in _PHRASE_STARTS
+
+
+def _ends_with_new_meeting(tokens: Sequence[Token]) -> bool:
+    """Whether words end with "a meeting", which is the task and no point in time."""
+    if not tokens or tokens[-1][:2] != (TokenKind.MEETING, 1):
+        return False
+    return all(token.kind is TokenKind.ONE for token in tokens[-2:-1])
 
 
 def _next_kind(tokens: Sequence[Token]) -> TokenKind | None:

@@ -38,6 +38,8 @@ _TAKES_PEOPLE = re.compile(
     r"\b(?:ask|remind|invite|tell|get|help|contact|with|for|allow|encourage|urge)\b"
 )
 _RAISED = rf"\b{vocabulary.RAISED}(?: on| am)?:? $"
+# That is when an action without a date is due.
+_BY_NEXT_MEETING = re.compile(r",? (?:by|until|before) (?:the )?next meeting(?=[).]*$)")
 _MAX_CLAUSES = 12
 _NUMERIC_DAY = re.compile(
     r"(?<![\d./-])(\d\d?)[./-](0?[1-9]|1[0-2])\b(?:[./-](?:20)?(\d\d)\b|\.)?"
@@ -90,7 +92,7 @@ class ActionReader:
     def read(self, text: str, owners: tuple[str, ...] = ()) -> ProposedAction:
         """Read an item without its marker; ``owners`` are those the marker names."""
         text = self.people.with_author(text)[:MAX_ITEM_LENGTH]
-        text = prose.without_report(text, self.people)
+        text = prose.without_report(_BY_NEXT_MEETING.sub("", text), self.people)
         if _OWNER_COUNT.search(text):
             text = _OWNER_COUNT.sub("", text)
             owners = owners or ("All",)

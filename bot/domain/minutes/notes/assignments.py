@@ -23,6 +23,7 @@ _TO_ACTION = re.compile(
 _SUBJECT_INITIAL = re.compile(r"\b(?!Th[ie]|It )([A-Z])[a-z]+ (?:will|would|to|agreed)")
 _DEADLINE = "by|before|until|till|deadline|due"
 _BY_NEXT_MEETING = f"(?:{_DEADLINE}|for) (?:the )?next (?:meeting|call|time)"
+_OWNER_AND_DATE = re.compile(r" [\u2013-] [A-ZÀ-Þ][\w /&]{1,40}, \d[^,]{1,20}$")
 _DATE_IN_BRACKETS = re.compile(r"\(\d[^()]{1,20}\)\W*$")
 _HEDGE = f"{vocabulary.HEDGE}|can|could|would|should|may(?= [a-z])|not"
 _NO_TASK = "is|are|was|were|said|says|told|thinks"
@@ -92,6 +93,7 @@ def has_owner_and_deadline(sentence: str, reader: ActionReader) -> bool:
     """Whether a sentence gives a member a deadline, as in "Jo books it by 3 May"."""
     deadline = f"{_DEADLINE}|{_BY_NEXT_MEETING}"
     has_date = mentions(deadline, sentence) or _DATE_IN_BRACKETS.search(sentence)
+    has_date = has_date or ends_with_owner_and_date(sentence)
     if not (reader.people.has_group and has_date) or is_clear_decision(sentence):
         return False
     main = _main_clause(sentence)
@@ -101,6 +103,11 @@ def has_owner_and_deadline(sentence: str, reader: ActionReader) -> bool:
     is_ahead = action.due is not None and action.due > reader.held_on
     is_ahead |= mentions(_BY_NEXT_MEETING, sentence) and starts_with_verb(action.text)
     return is_ahead and any(map(reader.people.are_members, action.owners))
+
+
+def ends_with_owner_and_date(text: str) -> bool:
+    """Whether a line is like "Flyer for the fair - Jo, 3 May"."""
+    return bool(_OWNER_AND_DATE.search(text))
 
 
 def is_hedged(sentence: str) -> bool:

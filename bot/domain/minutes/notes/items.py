@@ -16,6 +16,7 @@ from bot.domain.minutes.notes.actions import (
 )
 from bot.domain.minutes.notes.agreements import Assembly
 from bot.domain.minutes.notes.assignments import (
+    ends_with_owner_and_date,
     has_owner_and_deadline,
     is_hedged,
     with_marker,
@@ -489,7 +490,8 @@ class ItemCollector:
         is_doubtful = (
             line.is_struck or is_hedged(sentence) or self._assigned[MAX_ITEMS:]
         )
-        if is_dated and starts_with_verb(action.text) and not is_doubtful:
+        is_task = starts_with_verb(action.text) or ends_with_owner_and_date(sentence)
+        if is_dated and is_task and not is_doubtful:
             self._assigned.append(action)
         else:
             self._guessed_actions.append(replace(action, selected=False))

@@ -33,7 +33,7 @@ _IMPERSONAL = (
     r"(?: \S+){0,6}"
     r" (?:was|were) (?:\w+ and )?(?:approved|adopted|authorised)(?! by| at| in| last)"
     rf"|(?:suggested|proposed) .{{1,200}}? and {vocabulary.GROUP} agreed(?=\.?$)"
-    r"|so we(?:'ll| will)? go (?:for|with)"
+    r"|(?:^|so )we(?:'ll| will)? go (?:for|with)"
     r"|(?<=\w - )(?:approved|agreed)(?=\.?$))\b"
 )
 _AGREED_OPINION = rf" (?:that )?(?:this|it) (?:(?:is|would be) )?{vocabulary.OPINION}\b"
@@ -195,10 +195,15 @@ def reports_progress(text: str) -> bool:
 def reports_work(text: str, people: NameRecogniser) -> bool:
     """Whether a list entry only says what a member did, as in "Anna sent it"."""
     match = _WORK.match(text)
-    if match is None or _ASSIGNS.search(text) or vocabulary.mentions(_NEW_WORK, text):
+    if match is None or gives_work(text):
         return False
     subject = match["subject"].strip()
     return subject.lower() in {"we", "everyone"} or people.are_members(subject)
+
+
+def gives_work(text: str) -> bool:
+    """Whether a text has a word such as "will" or "please", which may set a task."""
+    return bool(_ASSIGNS.search(text)) or vocabulary.mentions(_NEW_WORK, text)
 
 
 def reports_ongoing_work(text: str) -> bool:

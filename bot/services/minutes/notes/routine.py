@@ -62,6 +62,7 @@ def with_questions(
         i for i in _open_actions(work, draft, meeting) if stated.isdisjoint(i.numbers)
     )
     items = sorted(others, key=lambda item: item.outcome.due or date.max)
+    draft = _with_reports_unticked(draft, items)
     to_review = islice(_maybe_finished(items, draft), _MAX_TO_REVIEW)
     draft = replace(draft, to_review=tuple(to_review))
     if not draft.is_template:
@@ -116,8 +117,10 @@ def _maybe_finished(
     reported = [
         each for line in lines for each in reports.reported_actions(line, items)
     ]
-    stated = "\n".join([text, *(f"{line.text} done" for line in lines if line.is_done)])
-    finished = [*reports.finished_actions(stated, _unlinked(items, draft))]
+    unlinked = _unlinked(items, draft)
+    finished = [*reports.finished_actions(text, unlinked)]
+    for line in lines:
+        finished += reports.finished_by(line, unlinked, text)
     for item in items:
         words = keywords(item.outcome.text)
         is_due = (item.outcome.due or date.max) <= draft.held_on
@@ -130,10 +133,26 @@ def _reports_on(actions: Sequence[NotesItem], draft: NotesDraft) -> list[NotesIt
     return [item for item in draft.items if reports.reported_actions(item, actions)]
 
 
+def _with_reports_unticked(
+    draft: NotesDraft, actions: Sequence[NotesItem]
+) -> NotesDraft:
+    """Untick reports among the new actions; if dropped, a resend would tick them."""
+    reported = _reports_on(actions, draft)
+    items = (
+        _unticked(item) if item in reported and not item.is_done else item
+        for item in draft.items
+    )
+    return replace(draft, items=tuple(items))
+
+
+def _unticked(item: NotesItem) -> NotesItem:
+    return replace(item, selected=False, choices={}, questions=(), is_untouched=False)
+
+
 def _without_reports(draft: NotesDraft, actions: Sequence[NotesItem]) -> NotesDraft:
     """Drop reports of progress, and "The survey is done" if that action is ticked."""
     ticked = [item for item in draft.to_review if item.selected]
-    reported = _reports_on(actions, draft)
+    reported = [i for i in _reports_on(actions, draft) if i.is_review or i.is_done]
 
     def is_settled(item: NotesItem) -> bool:
         if item.is_decision or item.numbers:
@@ -193,7 +212,8 @@ def _with_changes(
     names: SlackNames,
 ) -> NotesDraft:
     """Ask about the sentences that may postpone an open action, or hand it over."""
-    passages = [item.text for item in _reports_on(actions, draft)]
+    # An item's first letter may have been capitalised.
+    passages = [item.text[1:] for item in _reports_on(actions, draft)]
     found = find_comments(actions, draft.text, passages)
     rows = tuple(replace(item, is_done=False, selected=True) for item in found)
     if not rows:
@@ -222,9 +242,7 @@ def _unless_asked(item: NotesItem, asked: Sequence[NotesItem]) -> NotesItem | No
     ):
         if not (item.owners or item.is_decision):  # it is only the remark itself
             return None
-        return replace(
-            item, selected=False, choices={}, questions=(), is_untouched=False
-        )
+        return _unticked(item)
     return item
 
 

@@ -20,8 +20,6 @@ _SYNONYMS = {
     r"(?<=[.,;] )Date:": "Deadline:",
     r"\bwithin (?=\d\d?[./]\d)": "by ",
     r"(?<=\d),? (?:h\.?|at) \d\d?[.:]\d\d\.?$": "",
-    # That is when an action without a date is due.
-    r",? (?:by|until|before) (?:the )?next meeting(?=[).]*$)": "",
 }
 _NEXT_TASK = re.compile(r"(?:(?<=\.)|;|,? and(?= \w+ will )) (?=[A-ZÀ-Þ])")
 _ALL_EXCEPT = re.compile(r"(?i)((?:all|every\w*)(?: \w+)?) \(?(?:except|but)(?: for)? ")
