@@ -27,6 +27,7 @@ def small_sandbox():
         yield sandbox
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("name", TARGETS)
 def test_damaged_sample_is_read_or_rejected_cleanly(name):
     seeds = range(3 if name == "word-return" else 20)  # this target is slow

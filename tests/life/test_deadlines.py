@@ -59,7 +59,6 @@ def home(person):
     return person.client.home
 
 
-@pytest.mark.essential
 def test_all_owners_are_reminded_and_see_who_closed_it(group):
     first, second = group.people[2:4]
     line = f"/action {first.name} and {second.name} to write the chapter by 2 December"

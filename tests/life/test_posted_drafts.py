@@ -50,7 +50,6 @@ def set_consents(group, consents):
     everyday.pass_days(group, days=1)
 
 
-@pytest.mark.essential
 def test_author_and_chair_are_told_once_and_the_chair_deletes_the_files(group):
     author = group.author_of(2)
     withdraw(group)

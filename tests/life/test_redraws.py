@@ -73,7 +73,6 @@ def test_kind_with_buttons_must_declare_its_records():
         check_declared(MessageKind.RETENTION, blocks)
 
 
-@pytest.mark.essential
 def test_done_shows_in_the_pressed_message_alone_and_can_be_undone(owner):
     press(owner, "actions_assigned", "Done")
 

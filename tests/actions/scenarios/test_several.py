@@ -133,7 +133,6 @@ def test_member_gets_their_own_copy(group):
     assert group.stored() == ["open", "open", "done"]
 
 
-@pytest.mark.essential
 def test_range_in_plain_words_may_start_with_a_closed_action(slack, group):
     group.run("/action done A-1", "A-1 is done")
     group.chair.say(slack.workspace.direct_channel("UCHAIR").id, "A-1 to A-3 are done")

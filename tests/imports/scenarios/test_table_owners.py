@@ -44,6 +44,7 @@ def owners(convenor):
         return [action.owner for action in actions.all_actions(session, sig.id)]
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(
     ("columns", "title"), [(("Task", "Owner", "Due"), "Task"), (COLUMNS, "What")]
 )

@@ -42,6 +42,7 @@ def output(folder):
     return stdout.getvalue().replace(str(folder), "FOLDER").strip()
 
 
+@pytest.mark.extended
 def test_walkthrough_matches_golden_output(output):
     if os.environ.get("UPDATE_GOLDEN"):
         GOLDEN.write_text(f"{output}\n", "utf-8")
@@ -91,6 +92,7 @@ def test_demo_outwaits_a_slow_writer(new_demo_folder, monkeypatch):
     assert waiting.exception() is None
 
 
+@pytest.mark.extended
 @pytest.mark.usefixtures("output")
 def test_every_markdown_file_has_its_pictures_beside_it(folder):
     pictures = [

@@ -170,7 +170,6 @@ def test_typed_text_survives_an_abandoned_preview_and_stays_text(group):
     assert group.minutes()[-1].body.endswith(markdown_inline(typed))
 
 
-@pytest.mark.essential
 def test_suggestion_is_corrected_in_three_presses(group, slack):
     piet = slack.person("UOTHER")
     group.open(piet, group.wait_for(piet, "Please check them"), "Suggest a correction")

@@ -260,7 +260,7 @@ def test_withdrawing_minutes_deletes_the_fresh_pdf(group, slack):
     assert not uploads(slack, "minutes-m-1")
 
 
-@pytest.mark.extended
+@pytest.mark.slow
 def test_old_download_is_uploaded_as_a_correction(group):
     chair = group.chair
     group.save(group.paste("Anna Tamm showed the figures.\n\nDecision: Buy a van"))

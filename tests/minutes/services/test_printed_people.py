@@ -67,6 +67,7 @@ def test_guest_who_is_named_is_not_counted_as_well(group):
     assert "Invited guests" not in group.printed(2)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("owners", ["Piet and Anna", "Anna and Piet", "Piet"])
 @pytest.mark.parametrize("later", ["A-2 done", "We talked."])
 def test_erased_owners_cluster_stays_in_the_minutes(group, owners, later):

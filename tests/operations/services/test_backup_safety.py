@@ -219,7 +219,6 @@ def test_meeting_imported_after_a_restore_has_a_uid_of_its_own(clock, migrated_s
     assert sql("SELECT DISTINCT uid IS NULL FROM meeting") == [(0,)]
 
 
-@pytest.mark.essential
 def test_missing_record_is_found_although_only_a_post_refers_to_it(clock):
     ((last, number),) = sql("SELECT max(id), number FROM meeting")
     with closing(open_database(URL)) as database, database.begin() as session:

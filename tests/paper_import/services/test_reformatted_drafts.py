@@ -63,6 +63,7 @@ def paper(sqlite_database):
     return group
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("dialect", [str, to_gfm], ids=["marked", "gfm"])
 @pytest.mark.parametrize(
     "save", [like_prettier, like_mdformat, like_pandoc, in_another_style, with_spaces]

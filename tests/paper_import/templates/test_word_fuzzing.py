@@ -199,7 +199,6 @@ def test_reimported_draft_loses_nothing_silently(markdown, seed):
     author.check(regions["analysis"], result.losses, result.notes)
 
 
-@pytest.mark.essential
 @pytest.mark.parametrize("seed", range(12, 24))
 def test_imported_manuscript_loses_nothing_silently(seed):
     author = RandomAuthor(seed, WordBuilder())

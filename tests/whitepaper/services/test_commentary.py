@@ -87,6 +87,7 @@ def test_text_written_before_any_obstacle_is_shared_does_not_replace_them(paper)
     assert f"We met.\n\n{TABLE}" in analysis(paper)
 
 
+@pytest.mark.extended
 def test_commentary_from_two_older_files_stays_with_its_obstacle(paper):
     draft = paper.draft()
     first = add_paragraph(draft, "### Staffing", "Money matters.")
@@ -105,6 +106,7 @@ def test_commentary_from_two_older_files_stays_with_its_obstacle(paper):
     assert "Nobody pays" not in paper.draft()
 
 
+@pytest.mark.extended
 def test_correcting_a_quotation_corrects_the_practice(paper):
     word = paper.word()
     word.replace(
@@ -204,6 +206,7 @@ def store_released_text(paper):
     assert "#### Finding people" in under(paper, "Staffing")
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("arrive", [import_released_draft, store_released_text])
 def test_analysis_of_the_last_release_keeps_the_editors_words(paper, arrive):
     paper.edit_in_slack(
@@ -234,6 +237,7 @@ def three_editions(paper):
     yield publish(paper)
 
 
+@pytest.mark.extended
 def test_summary_and_analysis_agree_in_three_editions(paper):
     numbers = {"two": "2", "three": "3"}
     sizes = []
@@ -263,6 +267,7 @@ def test_each_obstacle_quotes_its_own_sentence_and_corrects_only_that(paper):
     assert paper.practice(4).content.difficulties == corrected
 
 
+@pytest.mark.extended
 def test_commentary_is_reported_when_a_quotation_beside_it_has_gone(paper):
     def reported():
         found = paper.do(publishing.status).findings

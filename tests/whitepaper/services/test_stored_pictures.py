@@ -243,7 +243,6 @@ def test_removal_deletes_a_picture_that_came_from_word(paper):
     assert copies(paper, shrink_image(SECOND)) == 0
 
 
-@pytest.mark.essential
 def test_expired_upload_leaves_no_picture_but_undo_and_history_keep_theirs(paper):
     word_file = exported(paper)
     import_id = import_picture(paper, word_file, SECOND)
