@@ -11,7 +11,7 @@ from slack_sdk.models.views import View
 
 from bot.domain.actions import drafts
 from bot.domain.actions.drafts import MAX_CO_OWNERS, MAX_DETAIL, MAX_TITLE, ActionDraft
-from bot.domain.actions.lists import ActionFilter, parse_filter
+from bot.domain.actions.lists import ActionFilter, parse_filter, split_due
 from bot.domain.actions.nudges import parse_request
 from bot.domain.actions.numbers import leading_numbers, split_arguments
 from bot.domain.actions.rules import (
@@ -196,10 +196,9 @@ def mine_command(request: Request, _: str) -> None:
 
 
 def list_command(request: Request, text: str) -> None:
-    # "due this week" is no filter, but the list is sorted by date.
-    text, due, when = f" {request.raw_arguments}".partition(" due ")
-    _list(request, parse_filter(text))
-    request.report_unused(f"{due}{when}".strip())
+    text, due_by, unused = split_due(request.raw_arguments, today=request.today)
+    _list(request, replace(parse_filter(text), due_by=due_by))
+    request.report_unused(unused)
 
 
 def remind_command(request: Request, _: str) -> None:
@@ -517,7 +516,10 @@ def check_action(request: Request, word: str, name: str) -> None:
     if word == "take":
         view = request.read(action_queries.show, reference=number).view
         if view.owner:
-            raise NotAllowedError(f"{name} already has an owner.")
+            raise NotAllowedError(
+                f"{name} already has an owner. Its owner, the chair, the secretariat "
+                "or an editor can reassign it."
+            )
     else:
         view = request.read(action_queries.editable, number=number).view
     if word in tuple(ActionEvent):

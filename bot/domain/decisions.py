@@ -34,18 +34,24 @@ _DISSENT_HINT = "Anything that those who disagree want on record, in their own w
 _NO_TEXT = "Enter the decision as a full sentence."
 
 # "Vote counting is secret" is a decision's text, so a capital needs "on" or a colon.
-_CLOSES = r"(?:closes|closing|(?:open )?until|deadline)"
+_CLOSES = (
+    r"(?:(?:(?:the )?vot(?:e|ing) |it )?closes|(?:the )?vot(?:e|ing) ends"
+    r"|(?:the )?(?:closing(?: date| day)?|deadline)(?: is)?|(?:open )?until"
+    r"|(?<=\? )(?:by|ends))"
+)
 _CLOSING_DAY = re.compile(rf"(?i)(?:[?,] | \(){_CLOSES}\b")
 _LAST_CLOSING_DAY = re.compile(
-    rf"(?is)(?P<proposal>.*[^\s,])(?P<gap>,? \(?)(?<!open ){_CLOSES}:? "
-    r"(?P<day>[^()]{1,40})\)?"
+    rf"(?is)(?P<proposal>.*[^\s,;\u2013-])(?P<gap>(?:[,;]| [\u2013-])? \(?)"
+    r"(?<!\bopen )(?<!\bthe )(?<!\bvote )(?<!\bvoting )(?<!\bit )"
+    rf"{_CLOSES}:? (?P<day>[^()]{{1,40}})\)?"
 )
 # In "keep the survey open until Friday", the day is what the vote is about.
 _LASTING = re.compile(r"(?i)\b(?:keep|stay|remain|extend|postpon|delay|wait)")
 _METHOD = re.compile(
     r"(?:(?P<written>[Ww]ritten (?:vote|procedure)"
-    r"|(?i:start|open|launch) a (?:written )?vote(?=:| on |$))|vote|Vote(?=:| on |$))"
-    r"(?::| on | |$)"
+    r"|(?i:start|open|launch|hold|call) a (?:written )?vote(?=:| on | about |$))"
+    r"|vote|Vote(?=:| on |$))"
+    r"(?::| on | about | |$)"
 )
 
 
@@ -219,7 +225,7 @@ def split_closing_day(text: str, *, today: date) -> tuple[str, date | None]:
     reading = dates.read(match["day"], dates.DateContext(day=today))
     if not isinstance(reading, dates.ExactDate):
         return text, None
-    if match["gap"].strip() or match["proposal"].endswith("?"):
+    if match["gap"].strip() or match["proposal"].endswith(("?", ".")):
         return match["proposal"], reading.day
     if _LASTING.search(text) or reading.day > today + MAX_VOTING_PERIOD:
         return text, None

@@ -96,11 +96,12 @@ _COMMANDS = (
             Wording(f"{say.SHOW}, ls, overview, status", ONLY_FILTERS),
             Wording("search", r"\S+$", request="/sig search {} in:actions"),
             Wording("due", f"{DUE_PERIOD}$", adds="due"),
+            Wording("mine", "due ", adds="mine"),
         ],
         use_case=action_queries.list_actions,
         help=(
-            "list open actions; add `overdue`, `all`, an @name, `meeting M-4`, or "
-            "`cluster` and a name"
+            "list open actions; add `overdue`, `all`, an @name, `meeting M-4`, "
+            "`due by 1 May`, or `cluster` and a name"
         ),
         button="List actions",
         intents=(
@@ -108,7 +109,8 @@ _COMMANDS = (
                 Effect.READS,
                 "Show [{overdue} ]action items",
                 arguments=(
-                    "[{overdue}][ {M}][ {person}][ cluster {cluster}][ due {due}]"
+                    "[{overdue}][ {mine}][ {M}][ {person}][ cluster {cluster}]"
+                    "[ due {due}]"
                 ),
             ),
         ),

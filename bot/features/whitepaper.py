@@ -158,14 +158,14 @@ _COMMANDS = (
         "introduction",
         handler=section_handlers.comment_command,
         use_case=comment_service.add_comment,
-        check=section_handlers.check_section,
+        check=section_handlers.check_comment,
         help="comment on a section or suggest new wording",
         rank=7,
         intents=(
             IntentSpec(
                 Effect.CHANGES,
                 "Comment on the section “{section}”",
-                arguments="{section}",
+                arguments="{section}[: {comment}]",
             ),
         ),
     ),

@@ -87,11 +87,42 @@ AGENDA_TOPIC = re.compile(
     r" (?:on|onto|to) (?:the )?(?:next )?agenda\b",
     re.IGNORECASE,
 )
+_LET_US = (
+    r"(?:(?:can|could|shall) we|let['\u2019]?s|let us"
+    r"|we (?:should|must|need to|have to)) (?:please )?"
+)
+_ASKING = (
+    r"(?:(?:can|could) (?:you|I)|I(?: want| need| would like|['\u2019]d like) to) "
+)
+_DAY_NAME = "|".join((*slots.WEEKDAYS, *slots.MONTHS))
 # A vote on dates is a poll.
+_ABOUT_DATES = (
+    r"when (?:we|to|the|is|should|shall)\b"
+    r"|(?:(?:the|an?|our|another|which|what|some|new|next|best|possible|two|three"
+    r"|four|\d) )*(?:\w+ (?=dates?\b))?(?:dates?|days?|times?|slots?)"
+    r"(?:[,.:?]|$| (?:of|for|to|in|and|we|is|suits|works|until|closing)\b)"
+    r"|.*\bmeeting (?:date|day|time|slot)s?\b"
+    rf"|(?:\d\d? )?(?:{_DAY_NAME})\W*$"
+    rf"|.*\b(?:{_DAY_NAME}|\d\d?) or (?:on |in )?(?:\d\d? )?(?:{_DAY_NAME})\b"
+)
 VOTE_REQUEST = re.compile(
-    r"(?i)(?:please )?(?:start|open|launch) a (?:written )?vote on "
-    r"(?!.*\b(?:dates?|times?|when)\b)"
-    r"(.+\b(?:until|closes|closing|deadline)\b.+)"
+    rf"(?i)(?:(?:{_LET_US}|{_ASKING})?(?:please )?"
+    r"(?:start|open|launch|hold|call(?: for)?|create|have|run|set up|organi[sz]e) "
+    rf"an? (?:(?:new|written|formal|quick|online) )?|{_LET_US})vote"
+    r"(?: (?P<closing>(?:until|closing) [^:]{1,30}?))?"
+    r"(?: ?:| -| (?:on|about):?|(?= (?:whether|should|shall) )) "
+    rf"(?!{_ABOUT_DATES}|(?:it|this|that|[A-Z]-\d+)\W*$)"
+    r"(?:whether (?!to |or ))?(?P<proposal>.+)"
+)
+_COMMENT_WORD = (
+    r"(?<!the )\b(?:[ck]omm?ent|feedback|remar[kq]|note|opinion|observation|wording"
+    r"|[ao][np]merk|uwag)\w*"
+)
+_SECTION_NUMBER = re.compile(r"(?i)\b(?:section|chapter) (\d\d?)\b(?!\.\d)")
+# What comes before a section's name, and after it, in a request to comment on it.
+_BEFORE_SECTION = re.compile(rf"(?i){_COMMENT_WORD}(?: \w+){{,5}} $")
+_AFTER_SECTION = re.compile(
+    r"(?i)(?: (?:section|chapter|please|of the (?:white ?)?paper)\b)*[\s,:;.-]*"
 )
 _QUOTED = re.compile(r'["“„«] ?([^"“”«»]+?) ?["”“»]')
 _PREPOSITION = re.compile(r"^(?:about|sobre|sur|über|de(?:i|l|gli|ll[aeo])|su[il]) ")
@@ -113,6 +144,7 @@ _DUE_PERIOD = re.compile(
     r"(?i)\b(?:due |(?!.*\bdue )(?=(?:before|by|until) ))"
     r"(.+?)(?= (?:for|from|please)\b|[,;?]|$)"
 )
+_MY_ACTIONS = re.compile(r"(?i)\bmy (?:open |overdue )?(?:action|task|to-?do)")
 _THIS_PERIOD = re.compile(r"\bthis (?:week|month|quarter|year)\b")
 _DAYS_OF_ONE_MONTH = re.compile(r"\b(\d\d?(?:, \d\d?)* (?:and|or) \d\d?) ([A-Z]\w+)")
 _LENGTH = re.compile(
@@ -315,7 +347,7 @@ def _typed_details(
 def _free_text(intent: Intent, line: str) -> str:
     """Return the tagged text, or the quotation that it is part of."""
     if intent.name == "/decision …" and (vote := VOTE_REQUEST.fullmatch(line)):
-        return vote[1]
+        return ", ".join(filter(None, vote.group("proposal", "closing")))
     text = classifier.tag(line, intent.name, is_required=intent.needs_text)
     if intent.name in _SEARCHES and (question := _QUESTION.search(line)):
         text = classifier.tag(question[1], intent.name, is_required=False) or text
@@ -435,6 +467,10 @@ def _simple_slots(intent: Intent, line: str, text: str) -> Slots:
         values["text"] += _leading_deadline(opening, text)
     if "{due}" in intent.line:
         values["due"] = _due_period(line)
+        values["mine"] = "mine" if values["due"] and _MY_ACTIONS.search(line) else ""
+    if "{comment}" in intent.line:
+        text = _section_name(line, text)
+        values["comment"] = _comment(line, text)
     mention = MENTION.search(line)
     sections = (
         name for name, words in _SECTIONS.items() if re.match(words, folding.fold(text))
@@ -448,6 +484,20 @@ def _simple_slots(intent: Intent, line: str, text: str) -> Slots:
         "year": next(iter(re.findall(r"\b20\d\d\b", line)), ""),
         "editions": " ".join(re.findall(r"\b\d+\.\d+\b", line)[:2]),
     }
+
+
+def _section_name(line: str, tagged: str) -> str:
+    """Return a section's number without any words of the comment tagged with it."""
+    number = _SECTION_NUMBER.search(line)
+    return number[1] if number and tagged.startswith(number[1]) else tagged
+
+
+def _comment(line: str, section: str) -> str:
+    """Return what follows a request to comment, or else the whole line."""
+    before, _, after = line.partition(section or "\0")
+    if not _BEFORE_SECTION.search(before):
+        return line
+    return _AFTER_SECTION.sub("", after, count=1)
 
 
 def _due_period(line: str) -> str:
@@ -476,6 +526,8 @@ def _poll(line: str, context: Context | None) -> str:
 def _decision_slots(line: str, text: str) -> Slots:
     """Tell a request for a written vote from a decision that has been taken."""
     method = slots.keyword("method", line.replace(text or "\0", " "))
+    if VOTE_REQUEST.fullmatch(line):
+        method = "written vote"
     return {
         "deciding": "Start a written vote on" if method else "Record the decision",
         "subject": text,

@@ -83,6 +83,14 @@ _AGENDA_REQUEST = re.compile(
     r"(?: (?:of|for) [^,.?]{1,30})?\??",
     re.IGNORECASE,
 )
+# The comment may be about anything, so only the words before the colon count.
+_COMMENT_REQUEST = re.compile(
+    r"(?is)(?:please )?(?:(?:my|a|add a) )?(?:comment|feedback|remark) "
+    r"(?:on|to|for|about) (?:the )?"
+    r"(?=[^:]*\b(?:section|chapter|foreword|introduction|summary|conclusions)\b)"
+    r"(?:(?:section|chapter) )?(?P<section>[^:,]{1,60}?)(?: section| chapter)?"
+    r"(?: of the (?:white ?)?paper)?(?: ?:| [\u2013-])\s+(?P<comment>.{1,1500})"
+)
 _BALLOT = re.compile(r"\b(?:poll|survey|vote)\b")
 _PROMISE = re.compile(
     r"(?!(?:Who|What|It|This|That|We|You|They|He|She) )(?:[A-Z]\w+ ){1,2}will "
@@ -205,6 +213,9 @@ def recognise(
     text: str, catalogue: Catalogue, context: Context | None = None
 ) -> Recognition:
     """Recognise a request; after a slash command, only that command's intents count."""
+    comment = _COMMENT_REQUEST.fullmatch(text.strip())
+    if comment and "comment" in catalogue.commands.get("/whitepaper", ()):
+        return _typed_comment(comment, catalogue)
     line = with_references(
         normalise_line(text[: _MAX_LENGTH * 4])[:_MAX_LENGTH].strip(" ¿¡")
     )
@@ -235,8 +246,23 @@ def recognise(
             or recognition
         )
     if recognition.guess:
-        return Recognition(recognition.guess, recognition.choices[:1])
+        recognition = Recognition(recognition.guess, recognition.choices[:1])
     return recognition
+
+
+def has_own_text(text: str) -> bool:
+    """Whether a message is a request that is long because it has a text for a form."""
+    is_vote = len(text) <= _MAX_LENGTH and VOTE_REQUEST.fullmatch(text)
+    return bool(is_vote or _COMMENT_REQUEST.fullmatch(text))
+
+
+def _typed_comment(request: re.Match[str], catalogue: Catalogue) -> Recognition:
+    """Offer to comment on a section, keeping the comment exactly as it was typed."""
+    intent = catalogue.intents["/whitepaper comment"]
+    about = f"comment {request['section']}: {request['comment']}"
+    invocation = Invocation("/whitepaper", about, asks_first=True)
+    label = fill(intent.label, request.groupdict())
+    return Recognition(intent.name, [Choice(invocation, label)])
 
 
 def _chased(line: str, titles: Mapping[str, str]) -> str:
@@ -370,7 +396,8 @@ def _classify(line: str, catalogue: Catalogue, context: Context | None) -> Recog
     exact = as_command if as_command in intents else classifier.phrase_intent(words)
     exact = "/meeting agenda …" if _AGENDA_REQUEST.fullmatch(line) else exact
     exact = "/meeting template" if _TEMPLATE.search(line) else exact
-    exact = "/decision …" if VOTE_REQUEST.fullmatch(line) else exact
+    is_vote = VOTE_REQUEST.fullmatch(line)
+    exact = "/decision …" if is_vote else exact
     if exact and possible(exact):
         predictions = [Prediction(exact, 1.0)]
     elif REFERENCE.fullmatch(line.strip(" .?!")):
@@ -390,8 +417,8 @@ def _classify(line: str, catalogue: Catalogue, context: Context | None) -> Recog
     is_bare = _QUESTION_WORD.fullmatch(" ".join(words).removesuffix(" ?"))
     if is_bare:
         predictions = [p for p in predictions if not p.intent.endswith("…")]
-    elif _is_likely(predictions, intents) and _is_familiar(
-        line, intents.get(best.intent)
+    elif _is_likely(predictions, intents) and (
+        is_vote or _is_familiar(line, intents.get(best.intent))
     ):
         if best.intent not in intents:
             return Recognition(best.intent)

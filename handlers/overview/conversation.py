@@ -16,6 +16,7 @@ from bot.intents.context import Context
 from bot.intents.recognition import (
     Invocation,
     Recognition,
+    has_own_text,
     recognise,
 )
 from bot.services.group import members
@@ -214,6 +215,7 @@ def _answer_in(request: Request, sig_id: int, text: str) -> None:
         _show_subject(request, text)
         return
     text, recognition = _recognise(request, text)
+    _show_action_that_is_taken(request, recognition)
     recognition = offers.screen(request, recognition)
     if invocation := _immediate(request, recognition):
         try:
@@ -231,6 +233,16 @@ def _answer_in(request: Request, sig_id: int, text: str) -> None:
         request.reply(summary.screen(request.read(home.read, offsets={})))
     else:
         request.reply(conversation.small_talk(sig, recognition.intent))
+
+
+def _show_action_that_is_taken(request: Request, recognition: Recognition) -> None:
+    """Show an action that the user offers to take but can't; the refusal follows."""
+    if not (recognition.intent == "/action take" and recognition.choices):
+        return
+    invocation = recognition.choices[0].invocation
+    references = slots.REFERENCE.findall(invocation.about)
+    if len(references) == 1 and not offers.is_available(request, invocation):
+        actions_handlers.show_command(request, references[0])
 
 
 def _is_outsiders_privacy_request(request: Request, sig_id: int, text: str) -> bool:
@@ -300,6 +312,8 @@ def _catalogue(request: Request) -> catalogue.Catalogue:
 def _is_content(text: str) -> bool:
     """Whether a message is a long text, a link, a table or a short agenda."""
     plain = decode_slack(MENTION.sub("", text)).strip()
+    if has_own_text(plain):
+        return False
     rows = [line for line in plain.split("\n") if re.search(r"[\t|;]|,\S", line)]
     is_agenda = re.match(r"(?i)\W*agenda\b.*\n+.+\n+.", plain) is not None
     return is_content(plain) or len(rows) > 1 or is_agenda

@@ -30,6 +30,7 @@ from bot.slack.router import Request, Router
 from handlers.whitepaper.building import remember_automatic_text
 from templates.actions.cards import with_actions
 from templates.common import pagination
+from templates.common.button_values import read_number
 from templates.common.messages import Post
 from templates.common.pagination import RecordPageButton
 from templates.common.text import utf16_length
@@ -352,6 +353,10 @@ def check_section(request: Request, _: str, name: str) -> None:
     request.read(section_service.history, name=name)
 
 
+def check_comment(request: Request, word: str, text: str) -> None:
+    check_section(request, word, text.partition(": ")[0])
+
+
 def comment_command(request: Request, name: str | int) -> None:
     try:
         _open_comment_form(request, name)
@@ -367,14 +372,18 @@ def _open_comment_form(request: Request, name: str | int, text: str = "") -> Non
     view = request.read(comment_service.comment_form_data, name=name)
     state = request.new_modal_state(view.stored.id)
     request.open_modal(
-        comments.comment_modal(state, view.stored, is_late=view.is_late, text=text)
+        comments.comment_modal(
+            state, view.stored, is_late=view.is_late, text=text, sections=view.sections
+        )
     )
 
 
 def _submit_comment(request: Request) -> Post:
+    # A form that was opened before an upgrade has no menu.
+    chosen = request.text("section") or request.modal_state.record_id
     comment = request.save(
         comment_service.add_comment,
-        section_id=request.modal_state.record_id,
+        section_id=read_number(chosen),
         nonce=request.modal_state.nonce,
         values=request.inputs,
     )

@@ -19,7 +19,7 @@ from bot.domain.actions.rules import ActionDetails, RelatedRecords
 from bot.domain.common.references import RecordKind, label
 from templates.actions import formatting as action_formatting
 from templates.common import buttons, forms, menus, pagination
-from templates.common.button_values import read_number, read_text
+from templates.common.button_values import read_date, read_number, read_text
 from templates.common.messages import (
     SECTION_LIMIT,
     Content,
@@ -281,6 +281,8 @@ def _scope(action_list: ActionList) -> str:
         scope += f" for <@{filters.user_id}>"
     if action_list.cluster:
         scope += f" for {mrkdwn(truncate(action_list.cluster, _NAME))}"
+    if filters.due_by:
+        scope += f" due by {long_date(filters.due_by)}"
     return scope
 
 
@@ -316,9 +318,10 @@ def below(confirmation: Post, page: Post) -> Post:
 def _page_value(action_list: ActionList, offset: int) -> str:
     text = truncate(action_list.filters.as_text, _FILTER)
     is_mine = action_list.filters.is_mine
-    return forms.pack_metadata(
-        {"g": action_list.sig_id, "f": text, "m": is_mine, "o": offset}
-    )
+    page = {"g": action_list.sig_id, "f": text, "m": is_mine, "o": offset}
+    if due_by := action_list.filters.due_by:
+        page["d"] = due_by.isoformat()
+    return forms.pack_metadata(page)
 
 
 def read_page(value: str) -> ActionListPage:
@@ -330,6 +333,8 @@ def read_page(value: str) -> ActionListPage:
     payload = read_value(value)
     text = read_text(payload.get("f", ""))
     filters = parse_filter(text, is_mine=bool(payload.get("m")))
+    if "d" in payload:
+        filters = replace(filters, due_by=read_date(payload["d"]))
     return ActionListPage(
         sig_id=read_number(payload.get("g")),
         filters=filters,

@@ -176,10 +176,17 @@ def _comment(entry: CommentView) -> str:
 
 
 def comment_modal(
-    state: RecordModalState, section: StoredSection, *, is_late: bool, text: str = ""
+    state: RecordModalState,
+    section: StoredSection,
+    *,
+    is_late: bool,
+    text: str = "",
+    sections: Sequence[StoredSection] = (),
 ) -> View:
-    """Return the modal for a new comment."""
-    blocks = title_of(section), _LATE if is_late else "", _text_inputs(text, "")
+    """Return the modal for a new comment, which can be moved to any of ``sections``."""
+    titles = {str(each.id): each.section.title for each in (*sections, section)}
+    menu = forms.menu("section", "Section", titles, str(section.id), required=True)
+    blocks = menu, _LATE if is_late else "", _text_inputs(text, "")
     return forms.modal(NEW, state, blocks, title="Comment", submit="Send")
 
 

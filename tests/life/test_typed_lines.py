@@ -2,6 +2,7 @@
 
 import pytest
 
+from templates.common import forms
 from templates.common.forms import read_values
 
 from life.rules import membership
@@ -176,11 +177,17 @@ def test_start_is_read_from_a_range_or_a_month(group):
         assert (values["day"], values["time"]) == start
 
 
-def test_question_about_due_actions_says_that_its_date_was_not_used(group):
-    reply = group.chair.say("what are my actions due before 30 June?").last.reply
+def test_question_about_due_actions_lists_only_those(group):
+    group.chair.type("/action I will print the flyer by 20 March").press("Save.*")
+    group.chair.type("/action I will call the lab").press("Save.*")
 
+    reply = group.chair.say("what are my actions due before 1 March?").last.reply
+
+    assert "Your actions due by 28 February 2027: 1" in reply
     assert "book the venue" in reply
-    assert "I haven't used “due before 30 June”" in reply
+    assert "I haven't used" not in reply
+    reply = group.chair.type("/action mine due soon").last.reply
+    assert "I haven't used “due soon”" in reply
 
 
 def test_poll_takes_its_title_and_times(group):
@@ -214,3 +221,35 @@ def test_comment_after_a_sections_number_fills_in_the_form(group):
     chair = group.chair.type("/whitepaper comment section 3 mention rural regions")
 
     assert read_values(chair.client.view)["text"] == "mention rural regions"
+
+
+def test_message_that_offers_to_take_an_owned_action_shows_it(group):
+    reply = group.member.say("I can take action 1").last.reply
+
+    assert "book the venue" in reply
+    assert group.chair.account in reply
+    assert "can reassign it" in reply
+
+
+def test_long_request_for_a_vote_fills_in_the_form(group):
+    question = "should we invite the universities of our regions as observers?"
+    request = f"start a vote: {question} closes on Friday 11 December"
+
+    values = read_values(group.chair.say(request).press("Yes").client.view)
+
+    assert (values["text"], values["ends_on"]) == (question, "2026-12-11")
+
+
+def test_typed_comment_reaches_the_form_and_can_move_to_another_section(group):
+    comment = (
+        "we should mention also nurses and hospital IT staff here, as they run "
+        "most of the pilots"
+    )
+    member = group.member.say(f"comment on section 2: {comment}").press("Yes")
+
+    view = member.client.view
+    assert read_values(view)["text"] == comment
+    assert forms.read_selected_label(view, "section") == "Foreword"
+    options = view["blocks"][0]["element"]["options"]
+    other = next(o for o in options if o["text"]["text"] == "Introduction")
+    assert "Introduction" in member.submit(section=other["value"]).last.reply

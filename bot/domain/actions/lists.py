@@ -7,6 +7,7 @@ from datetime import date
 from enum import StrEnum
 
 from bot.domain.actions.models import ActionItem, ActionStatus, ActionView
+from bot.domain.common import dates
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.references import RecordKind, is_reference, label, parse
 from bot.domain.common.text import MENTION, decode_slack
@@ -38,8 +39,12 @@ _FILLERS = (
 _FILTER_WORDS = "|".join(("open|overdue|all|mine", *_SYNONYMS, *_FILLERS))
 # A pattern for what may follow "due" in a request for a list.
 DUE_PERIOD = (
-    r"(?:this \w+|next \w+|today|soon"
-    r"|(?:before|by) (?:(?:the )?end of |\S+ )?[\w./]+(?: 20\d\d)?)"
+    r"(?:this \w+|next \w+|today|tomorrow|soon"
+    r"|(?:before|by|until) (?:(?:the )?end of |\S+ )?[\w./]+(?: 20\d\d)?)"
+)
+# The period runs up to the next filter.
+_DUE = re.compile(
+    r"(?i)(?<!\S)due (?P<period>.+?)(?= (?:for |cluster |meeting \S*\d|M-\d|<@)|$)"
 )
 # A pattern for a line that has nothing but filters.
 ONLY_FILTERS = (
@@ -61,7 +66,8 @@ class ActionFilter:
     """The filter of an action list.
 
     ``cluster`` is the name as typed. ``is_mine`` limits the list to the reader's
-    actions, and ``user_id`` to those of someone who was mentioned.
+    actions, and ``user_id`` to those of someone who was mentioned. ``due_by`` is the
+    last due date to include.
     """
 
     status: ActionStatusFilter = ActionStatusFilter.OPEN
@@ -69,10 +75,11 @@ class ActionFilter:
     cluster: str = ""
     is_mine: bool = False
     user_id: str = ""
+    due_by: date | None = None
 
     @property
     def as_text(self) -> str:
-        """The filter as it is typed after `/action list`."""
+        """The filter as it is typed after `/action list`, without ``due_by``."""
         parts = [self.status.value]
         if self.meeting is not None:
             parts.append(f"meeting {label(RecordKind.MEETING, self.meeting)}")
@@ -114,6 +121,20 @@ def parse_filter(text: str, *, is_mine: bool = False) -> ActionFilter:
     return filters
 
 
+def split_due(text: str, *, today: date) -> tuple[str, date | None, str]:
+    """Return a list's other filters, its last due date, and any unreadable period."""
+    match = _DUE.search(text)
+    if match is None:
+        return text, None, ""
+    rest = (text[: match.start()] + text[match.end() :]).strip()
+    reading = dates.read(match["period"].rstrip("?"), dates.DateContext(day=today))
+    if isinstance(reading, dates.ExactDate | dates.PastDate):
+        return rest, reading.day, ""
+    if isinstance(reading, dates.AmbiguousDate) and reading.days:
+        return rest, max(reading.days), ""  # the latest reading hides nothing
+    return rest, None, match[0]
+
+
 def _is_for_name(word: str, following: str) -> bool:
     """Whether two words begin a phrase such as "for France"."""
     is_filter = re.fullmatch(f"{_FILTER_WORDS}|meeting|cluster", following.lower())
@@ -123,7 +144,9 @@ def _is_for_name(word: str, following: str) -> bool:
 
 
 def matches(action: ActionItem, filters: ActionFilter, *, today: date) -> bool:
-    """Whether an action item matches the status and meeting filters."""
+    """Whether an action item matches the status, meeting and due date filters."""
+    if filters.due_by and (action.due_on is None or action.due_on > filters.due_by):
+        return False
     if filters.meeting is not None and action.meeting != filters.meeting:
         return False
     if filters.status is ActionStatusFilter.OVERDUE:

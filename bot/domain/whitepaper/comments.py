@@ -145,7 +145,8 @@ class CommentPeriodNotice:
 class SectionComments:
     """The comments on a section that the reader may see, and their permissions.
 
-    ``is_late`` means new comments are too late for this edition.
+    ``is_late`` means new comments are too late for this edition. ``sections`` are
+    those that the form for a new comment offers.
     """
 
     stored: StoredSection
@@ -155,6 +156,7 @@ class SectionComments:
     may_comment: bool
     may_answer: bool
     has_cluster: bool
+    sections: tuple[StoredSection, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

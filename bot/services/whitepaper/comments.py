@@ -89,7 +89,7 @@ def section_comments(work: UserUnitOfWork, *, name: str | int) -> SectionComment
 @outline_query(Permission.COMMENT_WHITEPAPER)
 def comment_form_data(work: UserUnitOfWork, *, name: str | int) -> SectionComments:
     """Return the data for the comment modal."""
-    return _section_comments(work, name)
+    return replace(_section_comments(work, name), sections=list_sections(work))
 
 
 def _section_comments(work: UserUnitOfWork, name: str | int) -> SectionComments:

@@ -139,6 +139,23 @@ def test_list_warns_of_gaps_and_pages_with_filter():
     assert str(post.blocks).count("late") == 0
 
 
+def test_due_limit_is_named_and_survives_paging_and_redrawing():
+    action_list = make_list([make_view(n) for n in range(1, 26)], due_by=TODAY)
+
+    post = cards.listing(action_list)
+
+    later = cards.read_page(post.blocks[-1].elements[-1].value)
+    redrawn = cards.page_of_row(post.blocks[1].block_id)
+    assert f"Open actions due by {TODAY.day} November 2026" in post.text
+    assert later.filters == redrawn.filters == action_list.filters
+
+
+def test_button_without_a_due_limit_lists_everything():
+    page = cards.read_page('{"g":1,"f":"open","m":false,"o":10}')
+
+    assert page.filters == ActionFilter()
+
+
 @pytest.mark.parametrize("char", ["a", "Ω", "ж", "🎉", '"'])
 def test_paging_value_fits_with_long_filter(char):
     views = [make_view(n) for n in range(1, 26)]

@@ -212,7 +212,11 @@ def test_vote_with_a_closing_day_is_a_written_one(text, kind):
 
 @pytest.mark.parametrize(
     "text",
-    ["start a vote on the logo", "Open a written vote: the logo"],
+    [
+        "start a vote on the logo",
+        "Open a written vote: the logo",
+        "hold a vote about the logo",
+    ],
 )
 def test_vote_that_is_started_is_a_written_one(text):
     assert split_method(text) == (DecisionKind.WRITTEN, "the logo")
@@ -226,6 +230,12 @@ def test_vote_that_is_started_is_a_written_one(text):
         ("the logo (deadline: 12 March)", "the logo", "03-12"),
         ("the logo, open until Friday", "the logo", "01-08"),
         ("Keep it open until May? until Friday", "Keep it open until May?", "01-08"),
+        ("Invite Oslo? closes on Friday 12 March", "Invite Oslo?", "03-12"),
+        ("Invite Oslo? By Friday", "Invite Oslo?", "01-08"),
+        ("We invite Oslo. The vote closes on Friday", "We invite Oslo.", "01-08"),
+        ("the logo; voting ends 12 March", "the logo", "03-12"),
+        ("the logo - closing date 12 March", "the logo", "03-12"),
+        ("the logo, the deadline is 12 March", "the logo", "03-12"),
         # Without punctuation, the words may belong to the proposal too.
         ("the logo until Friday", "the logo until Friday", "01-08"),
         ("the logo closes 12 March", "the logo closes 12 March", "03-12"),
@@ -241,6 +251,8 @@ def test_closing_day_is_read(text, rest, day):
     "text",
     [
         "Meet on Friday",
+        "publish the paper by 12 March",
+        "the pilot ends 12 March",
         "Keep the survey open until 15 January",
         "extending the deadline until 12 March",
         "the logo, until further notice",

@@ -678,5 +678,29 @@ def test_own_action_that_is_partly_done_is_not_offered_as_done(word):
     assert "done" not in outcome(f"the reimbursement overview is {word} done")
 
 
-def test_vote_on_dates_is_no_decision():
-    assert "/decision" not in outcome("start a vote on dates until Friday")
+@pytest.mark.parametrize(
+    "text",
+    [
+        "start a vote on dates until Friday",
+        "can we vote on another day?",
+        "let's vote on the next meeting date",
+        "start a vote on when we meet",
+        "start a vote: Tuesday or Wednesday?",
+        "hold a vote on 5 or 6 May",
+        "open a vote on three slots",
+        "let's vote on R-2",
+    ],
+)
+def test_vote_on_dates_is_no_decision(text):
+    assert "/decision" not in outcome(text)
+
+
+@pytest.mark.parametrize(
+    "text", ["did we vote on the logo?", "don't start a vote on the logo"]
+)
+def test_other_sentence_is_no_request_for_a_vote(text):
+    assert not recogniser.has_own_text(text)
+
+
+def test_feedback_on_something_else_is_no_comment_on_a_section():
+    assert not recogniser.has_own_text("Feedback on the workshop: it went well")
