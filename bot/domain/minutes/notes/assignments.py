@@ -92,8 +92,11 @@ def gives_task(paragraph: str, margin: str) -> bool:
 def has_owner_and_deadline(sentence: str, reader: ActionReader) -> bool:
     """Whether a sentence gives a member a deadline, as in "Jo books it by 3 May"."""
     deadline = f"{_DEADLINE}|{_BY_NEXT_MEETING}"
-    has_date = mentions(deadline, sentence) or _DATE_IN_BRACKETS.search(sentence)
-    has_date = has_date or ends_with_owner_and_date(sentence)
+    has_date = (
+        mentions(deadline, sentence)
+        or _DATE_IN_BRACKETS.search(sentence)
+        or ends_with_owner_and_date(sentence)
+    )
     if not (reader.people.has_group and has_date) or is_clear_decision(sentence):
         return False
     main = _main_clause(sentence)
