@@ -1,7 +1,8 @@
 """Find another owner or due date in a comment on an action."""
 
 import re
-from collections.abc import Callable, Iterator, Sequence
+from calendar import month_name
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 from itertools import islice, pairwise
@@ -23,10 +24,9 @@ CHANGE = (
     rf"{_HANDOVER}|postpon\w+|delayed|pushed|slipped|"
     "extended|moved|new (?:date|deadline)|needs? (?:until|till)|more time|try again"
 )
-# In a report on an action, any deadline may be a new one.
-_CHANGE_IN_REPORT = (
-    rf"{CHANGE}|deadline|(?:by|before|until) (?:the )?(?:\d\w*|\w+day|end)"
-)
+_DEADLINE = r"deadline|(?:by|before|until) (?:the )?(?:\d\w*|\w+day|end)"
+# Dates say nothing about the subject, and "not" has the same stem as "note".
+_NO_SUBJECT = re.compile(rf"\bnot\b|\b\d\d? (?:{'|'.join(month_name[1:])})\b")
 _MAX_WORDS = 60
 _MAX_LINES = 50
 _MAX_DATE_WORDS = 4
@@ -65,32 +65,35 @@ def with_hints(
 
 
 def find_comments(
-    items: Sequence[NotesItem], text: str, reports: Sequence[str] = ()
+    items: Sequence[NotesItem], text: str, reports: Mapping[str, int] | None = None
 ) -> Iterator[NotesItem]:
     """Return the actions that a sentence may postpone or hand over, with its words.
 
-    ``reports`` are the passages that are known to report on an action.
+    ``reports`` has the lines that are known to report on an action, with its index.
     """
-
-    def signs_for(line: str) -> str:
-        is_report = any(report in line for report in reports)
-        return _CHANGE_IN_REPORT if is_report else CHANGE
-
-    lines = (line for line in text.split("\n") if mentions(signs_for(line), line))
+    reports = reports or {}
+    lines = (
+        line for line in text.split("\n") if line in reports or mentions(CHANGE, line)
+    )
     comments: dict[int, str] = {}
     for line in islice(lines, _MAX_LINES):
-        signs = signs_for(line)
+        subject = [reports[line]] if line in reports else []
         sentences = split_statements(line[:MAX_ITEM_LENGTH].strip(" -*•◦"))
         for before, sentence in pairwise(["", *sentences]):
-            if mentions(signs, sentence) and not mentions(NEXT_DATE, sentence):
-                for at in best_fit(items, sentence) or best_fit(items, before):
-                    comments[at] = f"{comments.get(at, '')} {sentence}".strip()
+            if mentions(NEXT_DATE, sentence):
+                continue
+            if mentions(CHANGE, sentence):
+                found = best_fit(items, sentence) or best_fit(items, before) or subject
+            else:
+                found = subject if mentions(_DEADLINE, sentence) else []
+            for at in found:
+                comments[at] = f"{comments.get(at, '')} {sentence}".strip()
     return (replace(items[at], comment=words) for at, words in comments.items())
 
 
 def best_fit(items: Sequence[NotesItem], sentence: str) -> list[int]:
     """Return the indexes of the actions that share the most words with a sentence."""
-    sentence = sentence.replace(" not ", " ")  # it has the same stem as "note"
+    sentence = _NO_SUBJECT.sub("", sentence)
     words = keywords(sentence)
     # A name counts for less: "Clara said" isn't about "Send the logo to Clara".
     ordinary = keywords(" ".join(filter(str.islower, sentence.split())))

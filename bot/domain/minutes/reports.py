@@ -41,7 +41,7 @@ _LABELLED_DONE = re.compile(rf"(?i)\W*(.+?)(?::| -) .*, {_FINISHED}\W*")
 # What else shows that a task is finished, by the task's verb.
 _RESULTS = {
     "write|draft|prepare|make|create|set|build|design": (
-        "ready|(?<=is )up|live|online|sent"
+        "ready|(?<=is )up|live|online|sent|published"
     ),
     "send|circulate|distribute": "(?:went|gone) out",
 }
@@ -54,7 +54,9 @@ _PARTICIPLE = re.compile(
     rf" (?P<verb>{vocabulary.PARTICIPLE})\b"
 )
 _FINITE_VERB = rf"(?:{vocabulary.PARTICIPLE}|got|did|is|are|was|were|ha(?:s|ve|d))"
-_STATEMENT = re.compile(rf"(?i)^(?:\w+ ){{0,2}}{_FINITE_VERB}\b|[.:] \w")
+_STATEMENT = re.compile(rf"(?i)^(?:\w+ ){{0,2}}{_FINITE_VERB}\b| (?:is|was) |[.:] \w")
+_PASSIVE = re.compile(r"\w+ (?:for|of) \w+ (?:is|was) ")
+_TOPIC_END = re.compile(r"[.:,] | ->? ")
 # Words for only a part or a stage of some work.
 _PARTS = "draft outline part version section chapter structure plan idea"
 _DIGITS = re.compile(r"\b\d\b")
@@ -96,14 +98,17 @@ def reported_actions(item: NotesItem, actions: Sequence[NotesItem]) -> list[Note
         return []
     if not (is_report(item) or _may_be_report(item)):
         return []
-    found = [actions[at] for at in best_fit(actions, _wording(item))]
+    topic = _TOPIC_END.split(_wording(item))[0]
+    on_topic = [actions[at] for at in best_fit(actions, topic)] or actions
+    found = [on_topic[at] for at in best_fit(on_topic, _wording(item))]
     return found if item.is_review else [a for a in found if _is_about(item, a)]
 
 
 def is_report(item: NotesItem) -> bool:
     """Whether a line among the earlier actions only says how things stand."""
     if starts_with_verb(item.text):  # which may be a noun: "List of courses: ..."
-        is_task = bool(item.owners) or ": " not in item.text
+        has_topic = not item.owners and re.search(": | - ", item.text)
+        is_task = not (has_topic or _PASSIVE.match(item.text))
     else:
         is_task = bool(item.owners) and not _STATEMENT.search(item.text)
     is_stated = item.is_cancelled or (item.selected and not item.is_done)
@@ -129,12 +134,18 @@ def _is_about(report: NotesItem, action: NotesItem) -> bool:
     return len(shared) > 1 and bool(shared & _stems(_PREPOSITION.split(task)[0]))
 
 
+def line_of(report: NotesItem, text: str) -> str:
+    """Return the line that an item was read from, which has its status and date too."""
+    words = report.text.casefold()
+    lines = [line for line in text.split("\n") if words in line.casefold()]
+    return min(lines, key=lambda line: line.casefold().index(words), default="")
+
+
 def finished_by(
     report: NotesItem, actions: Sequence[NotesItem], text: str
 ) -> list[NotesItem]:
     """Return the action that a report in these notes finishes, if that is plain."""
-    # An item's text starts with a capital, and lacks its status and due date.
-    line = next((each for each in text.split("\n") if report.text[1:] in each), "")
+    line = line_of(report, text)
     if not line or "?" in line or mentions(_IN_DOUBT, line):
         return []
     for action in _only(reported_actions(report, actions)):

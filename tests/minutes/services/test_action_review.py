@@ -34,6 +34,9 @@ def test_report_on_an_action_is_left_to_the_checklist(group):
         "Tenders - Anna has 3 of the 5, still waiting for the others": (2, False),
         "Speakers - one confirmed, Anna is still looking for another.": (6, False),
         "Chapters: Piet has started": (5, False),
+        "Draft chapters - Piet is working on them": (5, False),
+        "Call for speakers was published (Anna)": (6, False),
+        "Table of contents was published last week (Piet)": (1, True),
         "List of tenders: Anna has two, the others are missing": (2, False),
         "Registration page ok, everybody has access": (4, True),
         "Piet sent the table of contents, thanks.": (1, True),
@@ -106,6 +109,37 @@ def test_handover_in_other_words_is_a_question(group):
         assert item.hinted.owners == ("T0PLAYGROUND.UOTHER",), line
 
 
+def test_deadline_of_a_new_task_is_not_offered_for_an_old_action(group):
+    text = (
+        f"{REVIEW}Tenders: done, Anna sent them on 27 Jan\n\n"
+        "Next steps\n- Piet to print the tenders by 2 May"
+    )
+
+    draft = group.preview(2, text).draft
+
+    assert not any(item.is_asked for item in draft.items)
+
+
+def test_new_date_goes_to_the_topic_of_its_line(group):
+    group.save(2, "Action: Piet to reserve a stand for 31 March at the low price")
+    for line in (
+        "Chapters: Piet has the first half. Postponed to 26 March.",
+        "Chapter is late, Piet needs the stand price. He will send it by 26 March.",
+    ):
+        items = group.preview(3, REVIEW + line).draft.items
+        assert [item.numbers for item in items] == [(5,)], line
+
+
+def test_follow_up_that_opens_a_meeting_is_a_review(group):
+    topics = "".join(f"\n\n{n}) Topic\nWe had a long talk." for n in range(2, 8))
+    text = f"1) Follow up\nAnna finally talked with the printer.{topics}"
+
+    draft = group.preview(2, text).draft
+
+    assert not draft.overlooked
+    assert not any(item.selected for item in draft.items)
+
+
 def test_not_is_no_mention_of_a_note(group):
     group.save(2, "Action: Piet to draft the concept note")
 
@@ -122,9 +156,10 @@ def test_saving_does_not_suggest_a_report_as_an_action(group):
 
 
 def test_new_task_among_the_reports_is_still_offered(group):
-    draft = group.preview(2, f"{REVIEW}Piet to thank the speakers").draft
+    for task in ("thank the speakers", "check if the page is live"):
+        draft = group.preview(2, f"{REVIEW}Piet to {task}").draft
 
-    assert [item.text for item in draft.overlooked.values()] == ["Thank the speakers"]
+        assert [item.text.lower() for item in draft.overlooked.values()] == [task]
 
 
 def test_topic_is_a_heading_above_a_sentence_with_a_number(group):
@@ -136,13 +171,14 @@ def test_topic_is_a_heading_above_a_sentence_with_a_number(group):
 def test_own_decision_is_ticked_beside_marked_ones(group):
     text = (
         "Agreed that we print it.\n\nWe decided to hold the webinar on 20 May.\n\n"
+        "In the end we decided that it costs 400. Also agreed that we go by train. "
         "We go for the October call. We agreed the survey stays open. "
         "We agreed the room was cold."
     )
 
     ticks = [item.selected for item in group.preview(2, text).draft.items]
 
-    assert ticks == [True, True, True, True, False]
+    assert ticks == [*[True] * 6, False]
 
 
 def test_loosely_worded_task_of_a_member_is_offered(group):
@@ -152,6 +188,11 @@ def test_loosely_worded_task_of_a_member_is_offered(group):
         "Piet sent the slides for next meeting.": [],
         "New:\n- flyer for the fair - Piet, 28 April": [True],
         "- talk at the fair - Piet, 3 February": [],
+        "Piet checks if the centre can pay. He knows somebody.": [False],
+        "Piet presents the results.": [],
+        "Piet is going to set up the form.": [True],
+        "I need to contact the embassy.": [True],
+        "Piet was away but he promised me by mail to make a budget.": [True],
         "Hospitals should send the template.": [],
         "Piet should know.": [],
     }

@@ -38,6 +38,7 @@ _ON_MOTION = f"{_FORMAL}|carried"
 _EMPTY_ITEM = r"^[^:]*(?:vote|motion|resolution)s: none"
 _UNSETTLED = f"{vote_words.VOTE_PUT_OFF}|{vote_words.NO_MAJORITY}"
 _DECLARED = f"{vote_words.PASSED}|{vote_words.ALL_IN_FAVOUR}"
+_OWN_WORDS = r"^(?:\w+ ){0,3}we|^also agreed"
 _AMOUNT = re.compile(r"(?:[£$€] ?[\d,.]*\d|\d[.,]\d\d|\d ?€)$")
 _OWN_ITEM = (
     f"{vocabulary.ACTION}|{vocabulary.DECISION}|{vote_words.PROPOSAL}|will"
@@ -94,7 +95,8 @@ class DecisionCollector:
         clear = [
             ProposedDecision(
                 text=d.text,
-                selected=d.text.startswith("We ") or not marked & {"", d.agenda_item},
+                selected=mentions(_OWN_WORDS, d.text)
+                or not marked & {"", d.agenda_item},
             )
             for d in self._clear
         ]

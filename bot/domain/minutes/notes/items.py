@@ -484,7 +484,8 @@ class ItemCollector:
     ) -> None:
         """Tick "Jo books it by 3 May", and only suggest what is less definite."""
         is_dated = has_owner_and_deadline(sentence, self._reader)
-        if not (is_dated or is_commitment):
+        is_planned = prose.is_task_in_present_tense(sentence, self._reader.people)
+        if not (is_dated or is_commitment or is_planned):
             return
         action = self._reader.read(sentence)
         is_doubtful = (
@@ -501,7 +502,8 @@ class ItemCollector:
         if self._assembly.speaks_german:  # where "will" means "wants"
             return False
         people = self._reader.people
-        found = prose.find_assignment(people.with_author(sentence), people)
+        sentence = prose.without_report(people.with_author(sentence), people)
+        found = prose.find_assignment(sentence, people)
         if found is None or line.is_struck or self._assigned[MAX_ITEMS:]:
             return False
         topic, task = found

@@ -29,7 +29,8 @@ _WITHIN = re.compile(
     r" (?:will|to|va|vont|wird|werden|zal|zullen|gaat|gaan) "
 )
 _FIRST_PERSON = re.compile(
-    r"I(?: will| shall|['\u2019]ll|(?= (?P<present>\w+) .*\b(?:by|before|until) )) "
+    r"I(?: will| shall| need to| have to| am going to|['\u2019]ll"
+    r"|(?= (?P<present>\w+) .*\b(?:by|before|until) )) "
 )
 _MAX_NAME_WORDS = 5
 

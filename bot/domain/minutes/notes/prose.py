@@ -17,7 +17,8 @@ _COMMITS = rf" (?:{vocabulary.WILL}|{vocabulary.WILL_IN_SENTENCE}) "
 _TENTATIVE = frozenset({"can", "could", "would"})
 # Recaps put a topic first, and minutes an introduction such as "After discussion,".
 _OPENING = (
-    r"(?:[^:.]{1,80}: )?(?:(?:after|following|finally|ultimately)[^,]{0,60}?,? )?"
+    r"(?:[^:.]{1,80}: )?"
+    r"(?:(?:after|following|finally|ultimately|in the end)[^,]{0,60}?,? )?"
 )
 _GROUP_DECIDES = (
     rf"{_OPENING}(?P<subject>{vocabulary.GROUP})(?: \w+ed .{{1,300}}? and)?"
@@ -34,10 +35,13 @@ _IMPERSONAL = (
     r" (?:was|were) (?:\w+ and )?(?:approved|adopted|authorised)(?! by| at| in| last)"
     rf"|(?:suggested|proposed) .{{1,200}}? and {vocabulary.GROUP} agreed(?=\.?$)"
     r"|(?:^|so )we(?:'ll| will)? go (?:for|with)"
+    r"|^also agreed(?= that| to)"
     r"|(?<=\w - )(?:approved|agreed)(?=\.?$))\b"
 )
 _AGREED_OPINION = rf" (?:that )?(?:this|it) (?:(?:is|would be) )?{vocabulary.OPINION}\b"
-_ASSIGNS = re.compile(r" (?:to|will) (?!(?:the|an?|all|be(?! \w+ing)|have been) )[a-z]")
+_ASSIGNS = re.compile(
+    r" (?:(?:is going )?to|will) (?!(?:the|an?|all|be(?! \w+ing)|have been) )[a-z]"
+)
 _AFTER_TOPIC = re.compile(r"^|[:;,] (?:so |and )?| (?:[-\u2013\u2014→]|[-=]+>) ")
 _NOT_FIRM = f"{vocabulary.HEDGE}|if|unless|whether"
 NEXT_DATE = (
@@ -69,6 +73,12 @@ _WORK = re.compile(
 )
 _NEW_WORK = f"(?!asked)(?:{vocabulary.UNDERTAKING})|please|promised|assigned|tasked"
 _NEXT_STEP = re.compile(r",? and (?P<owner>(?:[A-ZÀ-Þ]\w+ ){1,2})?(?=will )")
+_PROMISE = re.compile(r"(\w+) (?:was|is) [\w ,]+ s?he promised (?:\w+ ){0,3}?to (.+)")
+# In the present tense, other verbs mostly tell what someone does at the meeting.
+_PRESENT_TASK = re.compile(
+    r"(\w+(?: \w+)?) (?:check|send|book|contact|write|draft|prepare|collect|find"
+    r"|organi[sz]e|invite|order|arrange|create)s \S"
+)
 _REFERS_BACK = "it|its|them|their|this|these|those|him|her|one|again|rest|others?"
 _NO_PROGRESS = (
     "no (?:news|update|progress)|not (?:yet )?(?:done|finished|ready|started)"
@@ -201,6 +211,12 @@ def reports_work(text: str, people: NameRecogniser) -> bool:
     return subject.lower() in {"we", "everyone"} or people.are_members(subject)
 
 
+def is_task_in_present_tense(sentence: str, people: NameRecogniser) -> bool:
+    """Whether a sentence is like "Anna books the room"."""
+    match = _PRESENT_TASK.match(sentence)
+    return match is not None and people.are_members(match[1])
+
+
 def gives_work(text: str) -> bool:
     """Whether a text has a word such as "will" or "please", which may set a task."""
     return bool(_ASSIGNS.search(text)) or vocabulary.mentions(_NEW_WORK, text)
@@ -213,6 +229,9 @@ def reports_ongoing_work(text: str) -> bool:
 
 def without_report(text: str, people: NameRecogniser) -> str:
     """Shorten "Anna got a quote and will order lunch" to the task and its owner."""
+    promise = _PROMISE.fullmatch(text)
+    if promise and people.are_members(promise[1]):
+        return f"{promise[1]} will {promise[2]}"
     step = _NEXT_STEP.search(text)
     work = _WORK.match(text)
     if not (step and work and reports_work(text[: step.start()], people)):

@@ -230,8 +230,9 @@ def with_sections(
     """
     stack: list[_OpenSection] = []
     padded = [_NO_LINE, *_with_roll_headings([*_with_plain_labels(lines)]), _NO_LINE]
+    opening = [*filter(_is_follow_up, lines[: len(lines) // 3][:-1])]
     for previous, line, below in zip(padded, padded[1:], padded[2:], strict=False):
-        section = _section_started_by(line)
+        section = NotesSection.REVIEW if line in opening else _section_started_by(line)
         in_actions = stack and stack[-1].section is NotesSection.ACTIONS
         if in_actions and line.is_short and not line.is_bullet and is_person(line.text):
             stack[-1].first = None
@@ -268,6 +269,11 @@ def with_sections(
             if stack:
                 stack[-1].add_line(line)
             yield (stack[-1].section if stack else NotesSection.OTHER), line
+
+
+def _is_follow_up(line: NotesLine) -> bool:
+    """Whether a line is "Follow up", which is a review if it precedes the topics."""
+    return mentions(r"^(?:\d\W+)?follow.up(?=:?$)", line.text)
 
 
 def _with_plain_labels(lines: Sequence[NotesLine]) -> Iterator[NotesLine]:

@@ -212,9 +212,12 @@ def _with_changes(
     names: SlackNames,
 ) -> NotesDraft:
     """Ask about the sentences that may postpone an open action, or hand it over."""
-    # An item's first letter may have been capitalised.
-    passages = [item.text[1:] for item in _reports_on(actions, draft)]
-    found = find_comments(actions, draft.text, passages)
+    subjects = {
+        reports.line_of(item, draft.text): actions.index(action)
+        for item in draft.items
+        for action in reports.reported_actions(item, actions)[:1]
+    }
+    found = find_comments(actions, draft.text, subjects)
     rows = tuple(replace(item, is_done=False, selected=True) for item in found)
     if not rows:
         return draft
