@@ -10,6 +10,7 @@ from storage.group import members as member_rows
 from storage.group import sigs as sig_rows
 
 from support.slack.forms import STEP_1, messages_with, open_form
+from support.slack.interactions import count_handled
 
 pytestmark = pytest.mark.extended
 
@@ -416,6 +417,8 @@ def test_deactivated_chair_notifies_secretariat(slack, convenor, estonia):
     slack.admin.change_user("UCHAIR", deleted=True)
     slack.wait_until(secretariat.direct_messages)
     slack.admin.change_user("UCHAIR", real_name="Gone")
+    # Otherwise the reactivation below could overtake this event.
+    slack.wait_until(lambda: count_handled(convenor, "user_change") > 1)
 
     (notice,) = secretariat.direct_messages()
     assert "To appoint a new one" in notice.text

@@ -67,19 +67,13 @@ class InteractionHarness:
         published = self.slack.workspace.published
         count = len(published)
         command, _, text = line.partition(" ")
-        handled = self._handled(command)
+        handled = count_handled(self.convenor, command)
         person.command(command, text, channel=CHANNEL)
         # A reply may belong to an earlier command, and the next must not overtake this.
-        self.slack.wait_until(lambda: self._handled(command) > handled)
+        self.slack.wait_until(lambda: count_handled(self.convenor, command) > handled)
         self.slack.wait_until(lambda: len(published) > count)
         while person.view:
             person.close_view()
-
-    def _handled(self, command: str) -> float:
-        """Return how often a command's handler has finished."""
-        (requests,) = self.convenor.deps.metrics._requests.collect()
-        counts = (each for each in requests.samples if each.name.endswith("_count"))
-        return sum(each.value for each in counts if each.labels["feature"] == command)
 
     def settle(self) -> None:
         """Wait until the bot has sent all pending messages.
@@ -270,3 +264,10 @@ def _elements(value: Any) -> Iterator[Json]:
     elif isinstance(value, list):
         for child in value:
             yield from _elements(child)
+
+
+def count_handled(convenor, name: str) -> float:
+    """Return how often the handler of a command or an event has finished."""
+    (requests,) = convenor.deps.metrics._requests.collect()
+    counts = (each for each in requests.samples if each.name.endswith("_count"))
+    return sum(each.value for each in counts if each.labels["feature"] == name)
