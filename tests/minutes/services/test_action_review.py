@@ -140,6 +140,15 @@ def test_follow_up_that_opens_a_meeting_is_a_review(group):
     assert not any(item.selected for item in draft.items)
 
 
+def test_report_with_markup_hides_no_later_postponement(group):
+    talk = "We talked.\n\n" * 60
+    text = f"{REVIEW}Tenders: Anna has **two** so far\n\n{talk}Page postponed to 2 May."
+
+    draft = group.preview(2, text).draft
+
+    assert [item.numbers for item in draft.items] == [(4,)]
+
+
 def test_not_is_no_mention_of_a_note(group):
     group.save(2, "Action: Piet to draft the concept note")
 

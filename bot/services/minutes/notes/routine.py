@@ -213,9 +213,10 @@ def _with_changes(
 ) -> NotesDraft:
     """Ask about the sentences that may postpone an open action, or hand it over."""
     subjects = {
-        reports.line_of(item, draft.text): actions.index(action)
+        line: actions.index(action)
         for item in draft.items
         for action in reports.reported_actions(item, actions)[:1]
+        if (line := reports.line_of(item, draft.text))
     }
     found = find_comments(actions, draft.text, subjects)
     rows = tuple(replace(item, is_done=False, selected=True) for item in found)
