@@ -21,8 +21,8 @@ from bot.domain.minutes.imports import merge_attendance
 from bot.domain.minutes.notes import TextKind
 from bot.services.group.owners import SlackNames
 from bot.services.minutes import live
+from bot.services.minutes.notes import answers, drafts, parser, revisions, threads
 from bot.services.minutes.notes import commands as note_commands
-from bot.services.minutes.notes import drafts, parser, revisions, threads
 from bot.services.minutes.notes.threads import MeetingThread, ThreadReply
 from bot.slack import errors, origins
 from bot.slack import files as slack_files
@@ -404,7 +404,7 @@ def _save(request: Request) -> None:
         return
     current = sync_checkboxes(request, ref)
     if request.action_id == preview.SAVE_ALL:
-        ticks |= dict.fromkeys(current.draft.overlooked, True)
+        request.run(answers.accept_overlooked, token=ref.token)
     elif request.action_id == preview.SAVE and current.draft.overlooked:
         request.reply(preview.overlooked(current), instead=True)
         return

@@ -8,11 +8,13 @@ from slack_sdk.models.blocks import (
 )
 
 from bot.domain.meetings import MinutesStatus
+from bot.domain.minutes.answers import Question
 from bot.domain.minutes.drafts import (
     FIRST_ROW,
     FIRST_TO_REVIEW,
     OWN_DOWNLOAD,
     NotesDraft,
+    NotesItem,
     NotesItemKind,
     NotesPreview,
 )
@@ -140,13 +142,9 @@ def other_content_button(draft: NotesDraft) -> ButtonElement | None:
 
 
 def overlooked(view: NotesPreview) -> Post:
-    """Ask whether to save the suggestions that are still unticked."""
+    """Ask whether to save the unticked suggestions and the unanswered changes."""
     items = view.draft.overlooked
-    quotes = [
-        f"> *{'Decision' if item.is_decision else 'Action'}:* "
-        + next(preview_items.lines(view, item))
-        for item in items.values()
-    ]
+    quotes = [f"> {_overlooked_line(view, item)}" for item in items.values()]
     these, them = ("this", "it") if len(items) == 1 else ("these", "them")
     ref = item_ref(view, min(items))
     return Post.of(
@@ -156,6 +154,19 @@ def overlooked(view: NotesPreview) -> Post:
         button(f"Leave {them} out", SAVE_TICKED, ref),
         button("Back to the preview", PAGES[0], ref),
     )
+
+
+def _overlooked_line(view: NotesPreview, item: NotesItem) -> str:
+    if not item.is_unanswered_change:
+        label = "Decision" if item.is_decision else "Action"
+        return f"*{label}:* {next(preview_items.lines(view, item))}"
+    changes = []
+    if Question.NEW_OWNER in item.questions:
+        changes.append(f"taken over by {preview_items.names(view, item.hinted.owners)}")
+    if Question.NEW_DUE in item.questions and item.hinted.due:
+        changes.append(f"now due on {long_date(item.hinted.due)}")
+    title = truncate(mrkdwn(preview_items.title(item)), _MAX_QUOTE)
+    return f"*Change:* {title}: {', '.join(changes)}"
 
 
 def _head(draft: NotesDraft) -> str:

@@ -190,3 +190,15 @@ def test_agenda_counts_a_task_for_all_clusters_once(chair):
     everyday.pass_days(chair.group, 2)
 
     assert "2 actions are open (2 overdue)" in chair.type("/meeting agenda").last.reply
+
+
+@pytest.mark.parametrize(
+    ("label", "due"), [("Save this too", "2026-12-15"), ("Leave it out", "2026-11-23")]
+)
+def test_save_asks_once_about_an_unanswered_postponement(chair, label, due):
+    chair.type(f"/meeting minutes {NOTES}\nThe room is postponed to 15 December.")
+    assert "now due on 15 December" in press(chair, "Save and post minutes").last.reply
+
+    assert "have been posted" in chair.press(label).last.reply
+
+    assert [*map(str, chair.group.bot.values("SELECT due_on FROM action_item"))] == [due]

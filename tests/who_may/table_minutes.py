@@ -194,6 +194,9 @@ RULES: Table = {
             WRITE, arguments=draft_args(index=0, question="due", choice=Answer.YES)
         ),
     ),
+    "minutes.notes.answers.accept_overlooked": (
+        requires(WRITE, arguments=draft_args()),
+    ),
     "minutes.notes.answers.resume": (
         requires(
             WRITE,

@@ -141,6 +141,11 @@ class NotesItem:
         return bool(self.choices or self.questions)
 
     @property
+    def is_unanswered_change(self) -> bool:
+        """Whether a sentence may postpone it or hand it over, with no answer yet."""
+        return bool(self.comment and self.questions) and not self.entry
+
+    @property
     def is_declined(self) -> bool:
         """Whether it is a new entry of a template that the user has left out."""
         return bool(self.entry) and not (self.selected or self.is_asked or self.numbers)
@@ -427,11 +432,11 @@ class NotesDraft:
 
     @property
     def overlooked(self) -> dict[int, NotesItem]:
-        """The suggestions that saving would drop unnoticed, by index."""
+        """The suggestions and changes that saving would drop unnoticed, by index."""
         return {
             index: item
             for index, item in enumerate(self.items)
-            if item.is_untouched and not item.selected
+            if item.is_unanswered_change or (item.is_untouched and not item.selected)
         }
 
     @property

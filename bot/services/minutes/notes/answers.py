@@ -41,6 +41,17 @@ def answer(
     return drafts.save_changed(work, draft)
 
 
+@command(Permission.WRITE_MINUTES)
+def accept_overlooked(work: UserUnitOfWork, *, token: str) -> NotesPreview:
+    """Tick the untouched suggestions, and confirm the unanswered changes."""
+    draft = drafts.load(work, token)
+    for index, item in draft.overlooked.items():
+        draft = draft.with_ticks({index: True})
+        for question in item.questions:
+            draft = questions.with_answer(draft, index, question, Answer.YES, ())
+    return drafts.save_changed(work, draft)
+
+
 @query(Permission.WRITE_MINUTES)
 def resume(
     work: UserUnitOfWork,

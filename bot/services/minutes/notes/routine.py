@@ -74,11 +74,10 @@ def with_unanswered_changes(
     work: UserUnitOfWork, draft: NotesDraft, saved: NotesDraft
 ) -> NotesDraft:
     """Ask again about the postponements and handovers that were saved unanswered."""
-    from_prose = (item for item in saved.items if item.comment and not item.entry)
     rows = [
         item
-        for item in from_prose
-        if item.is_asked and draft.actions.isdisjoint(item.numbers)
+        for item in saved.items
+        if item.is_unanswered_change and draft.actions.isdisjoint(item.numbers)
     ]
     if not rows:
         return draft
