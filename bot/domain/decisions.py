@@ -47,9 +47,14 @@ _LAST_CLOSING_DAY = re.compile(
 )
 # In "keep the survey open until Friday", the day is what the vote is about.
 _LASTING = re.compile(r"(?i)\b(?:keep|stay|remain|extend|postpon|delay|wait)")
+_WRITTEN = r"written (?:vote|procedure)"
+# A pattern for the words that ask for a written vote, in a command or a sentence.
+NEW_VOTE = (
+    r"(?i:(?:start|open|launch|hold|call(?: for)?|create|have|run|set up|organi[sz]e) "
+    rf"an? (?:(?:new|formal|quick|online) )?(?:{_WRITTEN}|vote)|{_WRITTEN})"
+)
 _METHOD = re.compile(
-    r"(?:(?P<written>[Ww]ritten (?:vote|procedure)"
-    r"|(?i:start|open|launch|hold|call) a (?:written )?vote(?=:| on | about |$))"
+    rf"(?:(?P<written>(?i:{_WRITTEN})|{NEW_VOTE}(?=:| on | about |$))"
     r"|vote|Vote(?=:| on |$))"
     r"(?::| on | about | |$)"
 )

@@ -13,6 +13,7 @@ from bot.domain.actions.numbers import may_continue
 from bot.domain.common import folding
 from bot.domain.common.dates import timezones
 from bot.domain.common.text import MENTION
+from bot.domain.decisions import NEW_VOTE
 from bot.domain.meetings import Meeting
 from bot.domain.scheduling.typed_details import STARTING, read_details
 from bot.intents import classifier, slots
@@ -106,13 +107,12 @@ _ABOUT_DATES = (
     rf"|.*\b(?:{_DAY_NAME}|\d\d?) or (?:on |in )?(?:\d\d? )?(?:{_DAY_NAME})\b"
 )
 VOTE_REQUEST = re.compile(
-    rf"(?i)(?:(?:{_LET_US}|{_ASKING})?(?:please )?"
-    r"(?:start|open|launch|hold|call(?: for)?|create|have|run|set up|organi[sz]e) "
-    rf"an? (?:(?:new|written|formal|quick|online) )?|{_LET_US})vote"
-    r"(?: (?P<closing>(?:until|closing) [^:]{1,30}?))?"
+    rf"(?i)(?:(?:{_LET_US}|{_ASKING})?(?:please )?{NEW_VOTE}|{_LET_US}vote)"
+    r"(?:(?:,? (?:please|now))*[ .!?:]*"
+    r"|(?: (?P<closing>(?:until|closing) [^:]{1,30}?))?"
     r"(?: ?:| -| (?:on|about):?|(?= (?:whether|should|shall) )) "
     rf"(?!{_ABOUT_DATES}|(?:it|this|that|[A-Z]-\d+)\W*$)"
-    r"(?:whether (?!to |or ))?(?P<proposal>.+)"
+    r"(?:whether (?!to |or ))?(?P<proposal>.+))"
 )
 _COMMENT_WORD = (
     r"(?<!the )\b(?:[ck]omm?ent|feedback|remar[kq]|note|opinion|observation|wording"
@@ -528,8 +528,9 @@ def _decision_slots(line: str, text: str) -> Slots:
     method = slots.keyword("method", line.replace(text or "\0", " "))
     if VOTE_REQUEST.fullmatch(line):
         method = "written vote"
+    voting = "Start a written vote on" if text else "Start a written vote"
     return {
-        "deciding": "Start a written vote on" if method else "Record the decision",
+        "deciding": voting if method else "Record the decision",
         "subject": text,
         "text": f"{method} {text}",
     }

@@ -253,3 +253,13 @@ def test_typed_comment_reaches_the_form_and_can_move_to_another_section(group):
     options = view["blocks"][0]["element"]["options"]
     other = next(o for o in options if o["text"]["text"] == "Introduction")
     assert "Introduction" in member.submit(section=other["value"]).last.reply
+
+
+def test_bare_request_for_a_vote_opens_an_empty_form(group):
+    chair = group.chair.say("start a vote")
+    assert "Start a written vote?" in chair.last.reply
+
+    values = read_values(chair.press("Yes").client.view)
+
+    assert not values.get("text")
+    assert "ends_on" in values

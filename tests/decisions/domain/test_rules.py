@@ -216,6 +216,7 @@ def test_vote_with_a_closing_day_is_a_written_one(text, kind):
         "start a vote on the logo",
         "Open a written vote: the logo",
         "hold a vote about the logo",
+        "organise a quick vote on the logo",
     ],
 )
 def test_vote_that_is_started_is_a_written_one(text):
