@@ -105,6 +105,11 @@ _FROM_MEETING = re.compile(
 )
 # Two dates with their times outweigh the verb, and look like a new meeting.
 _MOVE = re.compile(r"(?i)(?:please )?(?:move|reschedule|postpone)\b")
+# The previous owner's name would be taken for the new one's.
+_TAKE_OVER = re.compile(
+    r"(?i)(?:I(?:['\u2019]ll| will| can| could)?|let me|(?:can|could|may) I) "
+    r"take (?:over )?A-\d+ (?:over )?(?:from|for) (?!.*\b(?:give|assign|pass|hand)\b)"
+)
 _BARE_HANDOVER = re.compile(
     r"(?i)(?:\w+,? )?(?:t?here (?:you (?:go|are)|it is|they are)|attached|voil[aà])\W*"
 )
@@ -112,7 +117,7 @@ _LOOSE_REFERENCE = r"(?<![\w/=-])([PMADR]){}0*([1-9]\d{{0,8}})\b(?![:.]\d)"
 _SPELLED_REFERENCE = re.compile(
     r"\b(practi[cs]e|action|decision|recc?omm?[ea]ndation)"
     r" (?:number |no\.? ?|#)?(\d{1,3})"
-    r"(?=[ ?.!]*$| (?:is|done|to|please)\b)",
+    r"(?=[ ?.!]*$| (?:is|done|to|please|from|for|by|because)\b)",
     re.IGNORECASE,
 )
 # "show a4" means action A-4, but "please print the agenda on A4" does not.
@@ -396,6 +401,7 @@ def _classify(line: str, catalogue: Catalogue, context: Context | None) -> Recog
     exact = as_command if as_command in intents else classifier.phrase_intent(words)
     exact = "/meeting agenda …" if _AGENDA_REQUEST.fullmatch(line) else exact
     exact = "/meeting template" if _TEMPLATE.search(line) else exact
+    exact = "/action take" if _TAKE_OVER.match(line) else exact
     is_vote = VOTE_REQUEST.fullmatch(line)
     exact = "/decision …" if is_vote else exact
     if exact and possible(exact):
