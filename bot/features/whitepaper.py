@@ -164,7 +164,7 @@ _COMMANDS = (
         intents=(
             IntentSpec(
                 Effect.CHANGES,
-                "Comment on the section “{section}”",
+                "Comment on {part}",
                 arguments="{section}[: {comment}]",
             ),
         ),

@@ -16,6 +16,7 @@ from bot.domain.common.text import MENTION
 from bot.domain.decisions import NEW_VOTE
 from bot.domain.meetings import Meeting
 from bot.domain.scheduling.typed_details import STARTING, read_details
+from bot.domain.whitepaper.sections import comment_after_name, is_whole_paper
 from bot.intents import classifier, slots
 from bot.intents.catalogue import Intent
 from bot.intents.titles import find_quoted
@@ -119,11 +120,8 @@ _COMMENT_WORD = (
     r"|[ao][np]merk|uwag)\w*"
 )
 _SECTION_NUMBER = re.compile(r"(?i)\b(?:section|chapter) (\d\d?)\b(?!\.\d)")
-# What comes before a section's name, and after it, in a request to comment on it.
+# What comes before a section's name in a request to comment on it.
 _BEFORE_SECTION = re.compile(rf"(?i){_COMMENT_WORD}(?: \w+){{,5}} $")
-_AFTER_SECTION = re.compile(
-    r"(?i)(?: (?:section|chapter|please|of the (?:white ?)?paper)\b)*[\s,:;.-]*"
-)
 _QUOTED = re.compile(r'["“„«] ?([^"“”«»]+?) ?["”“»]')
 _PREPOSITION = re.compile(r"^(?:about|sobre|sur|über|de(?:i|l|gli|ll[aeo])|su[il]) ")
 # Search ignores only English articles, and would look for these.
@@ -475,8 +473,10 @@ def _simple_slots(intent: Intent, line: str, text: str) -> Slots:
     sections = (
         name for name, words in _SECTIONS.items() if re.match(words, folding.fold(text))
     )
+    section = next(sections, text)
     return values | {
-        "section": next(sections, text),
+        "section": section,
+        "part": describe_section(section),
         "filters": _SEARCHES.get(intent.name, ""),
         "posting": "an offer" if values.get("side") == "new" else "a request",
         "person": mention[0] if mention else "",
@@ -497,7 +497,12 @@ def _comment(line: str, section: str) -> str:
     before, _, after = line.partition(section or "\0")
     if not _BEFORE_SECTION.search(before):
         return line
-    return _AFTER_SECTION.sub("", after, count=1)
+    return comment_after_name(after)
+
+
+def describe_section(name: str) -> str:
+    """Return how a confirmation refers to a section, or to the whole paper."""
+    return "the white paper" if is_whole_paper(name) else f"the section “{name}”"
 
 
 def _due_period(line: str) -> str:

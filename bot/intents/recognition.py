@@ -6,6 +6,7 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from bot.domain.common.text import normalise_line
+from bot.domain.whitepaper.sections import WHOLE_PAPER, split_comment
 from bot.intents import classifier, own_actions
 from bot.intents.catalogue import (
     GREETING,
@@ -20,7 +21,13 @@ from bot.intents.catalogue import (
     fill,
 )
 from bot.intents.classifier import Prediction
-from bot.intents.context import AGENDA_TOPIC, VOTE_REQUEST, Context, read_slots
+from bot.intents.context import (
+    AGENDA_TOPIC,
+    VOTE_REQUEST,
+    Context,
+    describe_section,
+    read_slots,
+)
 from bot.intents.slots import REFERENCE, find_dates, in_english
 from bot.intents.spelling import corrected
 from bot.intents.titles import (
@@ -85,11 +92,11 @@ _AGENDA_REQUEST = re.compile(
 )
 # The comment may be about anything, so only the words before the colon count.
 _COMMENT_REQUEST = re.compile(
-    r"(?is)(?:please )?(?:(?:my|a|add a) )?(?:comment|feedback|remark) "
-    r"(?:on|to|for|about) (?:the )?"
-    r"(?=[^:]*\b(?:section|chapter|foreword|introduction|summary|conclusions)\b)"
-    r"(?:(?:section|chapter) )?(?P<section>[^:,]{1,60}?)(?: section| chapter)?"
-    r"(?: of the (?:white ?)?paper)?(?: ?:| [\u2013-])\s+(?P<comment>.{1,1500})"
+    r"(?is)(?:please |I(?: want| would like|['\u2019]d like) to |I have )?"
+    r"(?:(?:my|a|add a) )?(?:comment|feedback|remark) (?:on|to|for|about) "
+    rf"(?=(?:(?:the )?{WHOLE_PAPER}|[^:,]{{,60}}?"
+    r"\b(?:section|chapter|foreword|introduction|summary|conclusions)\b[^:,]{,60}?)"
+    r"(?: ?:| [\u2013-])\s)(?P<rest>.{1,1600})"
 )
 _BALLOT = re.compile(r"\b(?:poll|survey|vote)\b")
 _PROMISE = re.compile(
@@ -218,9 +225,9 @@ def recognise(
     text: str, catalogue: Catalogue, context: Context | None = None
 ) -> Recognition:
     """Recognise a request; after a slash command, only that command's intents count."""
-    comment = _COMMENT_REQUEST.fullmatch(text.strip())
+    comment = _requested_comment(text.strip())
     if comment and "comment" in catalogue.commands.get("/whitepaper", ()):
-        return _typed_comment(comment, catalogue)
+        return _typed_comment(*comment, catalogue)
     line = with_references(
         normalise_line(text[: _MAX_LENGTH * 4])[:_MAX_LENGTH].strip(" ¿¡")
     )
@@ -258,15 +265,21 @@ def recognise(
 def has_own_text(text: str) -> bool:
     """Whether a message is a request that is long because it has a text for a form."""
     is_vote = len(text) <= _MAX_LENGTH and VOTE_REQUEST.fullmatch(text)
-    return bool(is_vote or _COMMENT_REQUEST.fullmatch(text))
+    return bool(is_vote or _requested_comment(text))
 
 
-def _typed_comment(request: re.Match[str], catalogue: Catalogue) -> Recognition:
+def _requested_comment(text: str) -> tuple[str, str] | None:
+    """Return the section's name and the comment, if a text is a request to comment."""
+    request = _COMMENT_REQUEST.fullmatch(text)
+    return split_comment(request["rest"]) if request else None
+
+
+def _typed_comment(section: str, comment: str, catalogue: Catalogue) -> Recognition:
     """Offer to comment on a section, keeping the comment exactly as it was typed."""
     intent = catalogue.intents["/whitepaper comment"]
-    about = f"comment {request['section']}: {request['comment']}"
+    about = f"comment {section}: {comment}"
     invocation = Invocation("/whitepaper", about, asks_first=True)
-    label = fill(intent.label, request.groupdict())
+    label = fill(intent.label, {"part": describe_section(section)})
     return Recognition(intent.name, [Choice(invocation, label)])
 
 

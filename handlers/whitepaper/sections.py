@@ -19,6 +19,7 @@ from bot.domain.whitepaper.sections import (
     FORM_LIMIT,
     SectionHistory,
     StoredSection,
+    is_whole_paper,
     split_comment,
 )
 from bot.services.actions import queries as action_queries
@@ -353,28 +354,41 @@ def check_section(request: Request, _: str, name: str) -> None:
     request.read(section_service.history, name=name)
 
 
-def check_comment(request: Request, word: str, text: str) -> None:
-    check_section(request, word, text.partition(": ")[0])
+def check_comment(request: Request, _: str, text: str) -> None:
+    _comment_form(request, text)
 
 
 def comment_command(request: Request, name: str | int) -> None:
+    request.open_modal(_comment_form(request, name))
+
+
+def _comment_form(request: Request, name: str | int) -> View:
+    """Return the form for a section's name, which a comment may follow."""
     try:
-        _open_comment_form(request, name)
+        return _section_comment_form(request, name)
     except NotFoundError:
-        if typed := split_comment(decode_slack(str(name))):
-            with suppress(NotFoundError):  # the first error quotes all that was typed
-                _open_comment_form(request, *typed)
-                return
+        section, text = split_comment(decode_slack(str(name))) or (str(name), "")
+        if is_whole_paper(section):
+            cards = request.read(outline_service.outline).cards
+            return comments.comment_modal(
+                request.new_modal_state(),
+                None,
+                is_late=False,
+                text=text,
+                sections=[card.stored for card in cards],
+            )
+        if ":" in str(name):  # the error should quote the name without the comment
+            return _section_comment_form(request, section, text)
+        with suppress(NotFoundError):  # the first error quotes all that was typed
+            return _section_comment_form(request, section, text)
         raise
 
 
-def _open_comment_form(request: Request, name: str | int, text: str = "") -> None:
+def _section_comment_form(request: Request, name: str | int, text: str = "") -> View:
     view = request.read(comment_service.comment_form_data, name=name)
     state = request.new_modal_state(view.stored.id)
-    request.open_modal(
-        comments.comment_modal(
-            state, view.stored, is_late=view.is_late, text=text, sections=view.sections
-        )
+    return comments.comment_modal(
+        state, view.stored, is_late=view.is_late, text=text, sections=view.sections
     )
 
 

@@ -177,15 +177,16 @@ def _comment(entry: CommentView) -> str:
 
 def comment_modal(
     state: RecordModalState,
-    section: StoredSection,
+    section: StoredSection | None,
     *,
     is_late: bool,
     text: str = "",
     sections: Sequence[StoredSection] = (),
 ) -> View:
-    """Return the modal for a new comment, which can be moved to any of ``sections``."""
-    titles = {str(each.id): each.section.title for each in (*sections, section)}
-    menu = forms.menu("section", "Section", titles, str(section.id), required=True)
+    """Return the modal for a new comment, with any ``section`` selected in its menu."""
+    titles = {str(each.id): each.section.title for each in (*sections, section) if each}
+    selected = str(section.id) if section else None
+    menu = forms.menu("section", "Section", titles, selected, required=True)
     blocks = menu, _LATE if is_late else "", _text_inputs(text, "")
     return forms.modal(NEW, state, blocks, title="Comment", submit="Send")
 

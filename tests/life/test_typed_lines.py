@@ -263,3 +263,16 @@ def test_bare_request_for_a_vote_opens_an_empty_form(group):
 
     assert not values.get("text")
     assert "ends_on" in values
+
+
+def test_comment_on_the_whole_paper_asks_for_the_section(group):
+    member = group.member.say("comment on the draft: it needs more figures")
+    assert "Comment on the white paper?" in member.last.reply
+
+    view = member.press("Yes").client.view
+
+    assert read_values(view)["text"] == "it needs more figures"
+    assert not read_values(view).get("section")
+    options = view["blocks"][0]["element"]["options"]
+    chosen = next(o for o in options if o["text"]["text"] == "Introduction")
+    assert "Introduction" in member.submit(section=chosen["value"]).last.reply

@@ -41,16 +41,25 @@ TITLE_LIMIT = 150
 CONTAINS_MARKER = "One line looks like a section marker (<!-- sig:…). Please change it."
 _UNSTORABLE = "The text contains a character that can't be saved. Please remove it."
 _SECTION_WORD = r"(?:section|chapter) #?"
+# A pattern for the names of the paper as a whole.
+WHOLE_PAPER = (
+    r"(?:(?:whole|new|latest|current) )?"
+    r"(?:(?:draft )?(?:white ?)?paper(?: draft)?|draft)"
+)
+_NAME_SUFFIX = rf"(?: (?:section|chapter|please|of the {WHOLE_PAPER})\b)*"
+_AFTER_NAME = re.compile(rf"(?i){_NAME_SUFFIX}(?:[\s,:;.]|[\u2013-](?!\S))*")
 # "section 3 is too long", but "10 lessons: too long" starts with a title.
-_NUMBER_AND_COMMENT = re.compile(
-    rf"(?is)(?:on )?(?:{_SECTION_WORD}|(?![^:]*:))(?P<number>\d\d?)"
-    r"(?:[.,:]?\s+(?:[\u2013-] )?(?P<comment>.*))?"
+_LEADING_NUMBER = re.compile(
+    rf"(?i)(?:on )?(?:the )?(?:{_SECTION_WORD}|(?![^:]*:))"
+    r"(?P<name>\d\d?)(?=[.,:]?(?:\s|$))"
 )
-# "on the summary", "summary: too long" or "the summary is too long".
-_NAME_AND_COMMENT = re.compile(
-    r"(?is)(?:on )?(?:the )?(?P<name>[^:]{1,80}(?=:)|\w{4,})"
-    r"(?:[:,] ?(?P<comment>.*)|(?P<predicate> .+))?"
+# "summary: too long" or "on the financing section - too long".
+_LEADING_TITLE = re.compile(
+    rf"(?i)(?:on )?(?:the )?(?:{_SECTION_WORD})?"
+    rf"(?P<name>[^:]{{1,80}}?)(?={_NAME_SUFFIX}(?: ?:| [\u2013-]\s))"
 )
+# "on the summary" or "the summary is too long".
+_LEADING_WORD = re.compile(r"(?i)(?:on )?(?:the )?(?P<name>\w{4,})(?=[, ]|$)")
 _OUTLINE = "/whitepaper outline"
 _REMOVED = "has been removed from the paper. {} with /whitepaper outline."
 _LOCKED = "is locked, so nothing was changed. {} with /whitepaper outline."
@@ -271,12 +280,23 @@ def find_section(name: str, sections: Sequence[StoredSection]) -> StoredSection:
 
 def split_comment(text: str) -> tuple[str, str] | None:
     """Return the section's name or number that starts a text, and the comment."""
-    if numbered := _NUMBER_AND_COMMENT.fullmatch(text):
-        return numbered["number"], numbered["comment"] or ""
-    if named := _NAME_AND_COMMENT.fullmatch(text):
-        comment = text if named["predicate"] else named["comment"]
-        return named["name"], comment or ""
+    if match := _LEADING_NUMBER.match(text) or _LEADING_TITLE.match(text):
+        return match["name"], comment_after_name(text[match.end() :])
+    if match := _LEADING_WORD.match(text):
+        rest = text[match.end() :]
+        is_sentence = rest.startswith(" ")
+        return match["name"], text if is_sentence else comment_after_name(rest)
     return None
+
+
+def comment_after_name(rest: str) -> str:
+    """Return the comment in the text that follows a section's name."""
+    return _AFTER_NAME.sub("", rest, count=1)
+
+
+def is_whole_paper(name: str) -> bool:
+    """Whether a name, such as "draft", means the paper rather than a section."""
+    return bool(re.fullmatch(f"(?i)(?:the )?{WHOLE_PAPER}", name))
 
 
 def _join_titles(sections: Sequence[StoredSection]) -> str:

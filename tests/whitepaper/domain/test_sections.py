@@ -154,6 +154,8 @@ def test_number_may_follow_the_word_section(name):
         ("3: too long", ("3", "too long")),
         ("10 lessons: too long", ("10 lessons", "too long")),
         ("the summary is too long", ("summary", "the summary is too long")),
+        ("the financing section - see: P-1", ("financing", "see: P-1")),
+        ("section 2 of the draft: too long", ("2", "too long")),
         ("3.2 is too long", None),
     ],
 )
