@@ -210,7 +210,7 @@ _COMMANDS = (
         use_case=settings.set_reminders,
         help="pause your reminders; off resumes them",
         intents=(
-            IntentSpec(Effect.READS, "Pause your reminders"),
+            IntentSpec(Effect.READS, "Pause your reminders", arguments="{period}"),
             IntentSpec(
                 Effect.CHANGES,
                 "Pause your reminders from today until {when}",

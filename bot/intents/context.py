@@ -206,6 +206,8 @@ def read_slots(intent: Intent, line: str, context: Context | None) -> tuple[str,
         return "/meeting list", {}  # a reply is to one meeting
     if intent.name in {"/meeting next", "/meeting show"} and "template" in line.lower():
         return "/meeting template", _read_slots(intent, line, context)[1]
+    if intent.name == "/sig pause" and (period := _later_period(line, context)):
+        return intent.name, {"period": period}  # the command asks before it pauses
     if intent.name == "/action …":
         line = _with_deadline_last(line)
     first = _ACTION.search(line) if "{A}" in intent.line else None
@@ -225,6 +227,15 @@ def read_slots(intent: Intent, line: str, context: Context | None) -> tuple[str,
     if others or may_continue(unread, is_date="{when}" in intent.line):
         return "/action list", {}  # never offer to change only some of those named
     return name, values | {"A": actions}
+
+
+def _later_period(line: str, context: Context | None) -> str:
+    """Return a period that starts after today, with its dates in full."""
+    period = slots.find_later_period(line, context.today) if context else None
+    if period is None:
+        return ""
+    until = f" until {_format_day(period.end)}" if period.end else ""
+    return f"from {_format_day(period.start)}{until}"
 
 
 def _with_deadline_last(line: str) -> str:

@@ -10,6 +10,7 @@ from collections.abc import Mapping
 from contextlib import suppress
 from datetime import date, timedelta
 from functools import lru_cache
+from typing import NamedTuple
 
 from dateutil.relativedelta import relativedelta
 
@@ -274,6 +275,22 @@ def word_class(word: str) -> str:
     return f"<{english}>" if english in _UNITS else ""
 
 
+_UNTIL = r"(?:[-\u2013]|to|until|till|through|and|bis(?: zum)?|au|al|tot|do)"
+_DAYS_IN_MONTH = lazy_pattern(rf"\b(\d\d?)\.? ?{_UNTIL} ?(\d\d? ({_MONTH}))")
+_BETWEEN_DAYS = lazy_pattern(rf" ?{_UNTIL} ?")
+# "I'm back from 1 July" says when an absence ends.
+_BEFORE_START = lazy_pattern(
+    r"(?!.*\b(?:back|again|return\w*)\b).*\b(?:from|starting(?: on)?|as of|ab|vanaf) "
+)
+
+
+class Period(NamedTuple):
+    """A first day, and the last one if it is known."""
+
+    start: date
+    end: date | None
+
+
 def in_english(text: str) -> str:
     """Return folded text with its date words in English and no links or refs."""
     text = fold(REFERENCE.sub("_", URL.sub("_", text)))
@@ -390,6 +407,25 @@ def find_day(text: str, today: date, *, is_past: bool = False) -> date | None:
     if not duration:
         return None
     return today - duration if is_past else today + duration
+
+
+def find_later_period(text: str, today: date) -> Period | None:
+    """Return the period that a text names, if it starts after today."""
+    english = _DAYS_IN_MONTH().sub(r"\1 \3 to \2", in_english(text))
+    days = find_dates(english)
+    start = resolve(days[0][0], today) if days else None
+    if start is None or start <= today:
+        return None
+    first, last = days[0], days[-1]
+    is_range = _BETWEEN_DAYS().fullmatch(english[first.end() : last.start()])
+    if not (is_range or _BEFORE_START().fullmatch(english[: first.start()])):
+        return None
+    if last is first:
+        duration = find_duration(english)
+        return Period(start, start + duration if duration else None)
+    end = resolve(last[0], start if last[0] in WEEKDAYS else today)
+    # The first day of a period that has begun is read as next year's.
+    return None if end and end < start else Period(start, end)
 
 
 def describes(phrase: str, day: date, today: date) -> bool:

@@ -57,6 +57,9 @@ def pending_command(request: Request, text: str) -> None:
 
 
 def pause_command(request: Request, text: str) -> None:
+    if period := slots.find_later_period(text, request.today):
+        request.reply(briefings.later_pause(request.caller.sig, *period))
+        return
     person = request.caller.person
     if text.lower() in {"off", "always"}:
         person = request.save(settings.set_reminders, enabled=text.lower() == "off")

@@ -135,6 +135,21 @@ def no_meeting(sig: Sig, *, may_schedule: bool) -> Post:
     return paragraph(f"{text} The chair can schedule one.", past)
 
 
+def later_pause(sig: Sig, start: date, end: date | None) -> Post:
+    """Say that a pause can't start later, and offer one from today."""
+    text = (
+        "I can't schedule a pause for later, so nothing has changed. You can ask me "
+        f"again on {long_date(start)}"
+    )
+    if end is None:
+        settings = _button(sig, "Reminder settings", "/sig pause")
+        return paragraph(f"{text}, or pause your reminders from today.", settings)
+    return paragraph(
+        f"{text}, or pause your reminders from today until {long_date(end)}.",
+        _button(sig, "Pause from today", f"/sig pause until {end.day} {end:%B %Y}"),
+    )
+
+
 def pause(sig: Sig, person: Person, today: date) -> Post:
     """Say whether someone gets reminders, with buttons to change that."""
     resume = _button(sig, "Resume reminders", "/sig pause off")

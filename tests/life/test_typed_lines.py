@@ -276,3 +276,19 @@ def test_comment_on_the_whole_paper_asks_for_the_section(group):
     options = view["blocks"][0]["element"]["options"]
     chosen = next(o for o in options if o["text"]["text"] == "Introduction")
     assert "Introduction" in member.submit(section=chosen["value"]).last.reply
+
+
+def test_pause_that_starts_later_is_offered_from_today(group):
+    member = group.member
+    paused = "SELECT paused_until FROM person WHERE paused_until IS NOT NULL"
+
+    replies = (
+        member.type("/sig pause from 1 July").last.reply,
+        member.type("/sig pause 1-15 August").last.reply,
+        member.say("pause my reminders from 1 July to 15 August").last.reply,
+    )
+
+    assert all("I can't schedule a pause for later" in each for each in replies)
+    assert not group.bot.values(paused)
+    assert "15 August" in member.press("Pause from today").last.reply
+    assert group.bot.values(paused)
