@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from datetime import datetime
 from typing import Any
 
-from sqlmodel import Session, col, select
+from sqlmodel import Session, col, delete, select
 
 from storage.common.conditions import Before
 from storage.common.statements import delete_rows, update_rows, upsert
@@ -13,6 +13,10 @@ from storage.tables import UnsentFormRow
 DraftValues = Mapping[str, Any]
 # Stored beside the inputs: Slack's time of the latest event that was saved.
 EVENT_TS = "_event_ts"
+# The key of a draft of notes starts with this, and its token follows.
+NOTES_PREFIX = "notes:"
+# The token of notes that have been saved, and are kept only for Undo, starts with this.
+SAVED_PREFIX = "saved-"
 
 
 def find(
@@ -73,6 +77,17 @@ def clear_keys(session: Session, person_id: int, sig_id: int, keys: list[str]) -
         person_id=person_id,
         sig_id=sig_id,
         form=keys,
+    )
+
+
+def delete_except_unsaved_notes(session: Session, moment: datetime) -> None:
+    """Delete the drafts last updated before ``moment``, but not unsaved notes."""
+    key = col(UnsentFormRow.form)
+    is_saved = key.startswith(NOTES_PREFIX + SAVED_PREFIX)
+    session.exec(
+        delete(UnsentFormRow)
+        .where(col(UnsentFormRow.updated_at) < moment)
+        .where(is_saved | ~key.startswith(NOTES_PREFIX))
     )
 
 

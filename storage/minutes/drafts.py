@@ -1,4 +1,4 @@
-"""Storage for drafts of imported notes, which expire like other form drafts."""
+"""Storage for drafts of imported notes, which are kept with other form drafts."""
 
 from functools import cache
 
@@ -34,7 +34,7 @@ def delete(session: Session, sig_id: int, person_id: int, token: str) -> None:
 
 
 def _form_key(token: str) -> str:
-    return f"notes:{token}"
+    return form_drafts.NOTES_PREFIX + token
 
 
 @cache

@@ -9,8 +9,10 @@ from storage.common import form_drafts
 from storage.common.database import Database
 from storage.common.form_drafts import DraftValues
 
-# Unsent text is personal data, and docs/privacy.md promises this period.
+# Unsent text is personal data, and docs/privacy.md promises these periods.
 _RETENTION = timedelta(days=30)
+# A chair may not return to their notes until after a summer break.
+_NOTES_RETENTION = timedelta(days=100)
 _MAX_OFFERED = 20
 
 
@@ -71,6 +73,7 @@ def discard(work: UserUnitOfWork, *, view: str, form: str = "") -> None:
 
 
 def delete_expired(db: Database, clock: Clock) -> None:
-    """Delete drafts that have not been touched for 30 days."""
+    """Delete drafts untouched for 30 days, or for 100 if they are unsaved notes."""
     with db.begin() as session:
-        form_drafts.delete_before(session, clock() - _RETENTION)
+        form_drafts.delete_except_unsaved_notes(session, clock() - _RETENTION)
+        form_drafts.delete_before(session, clock() - _NOTES_RETENTION)

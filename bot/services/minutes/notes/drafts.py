@@ -46,13 +46,14 @@ from bot.services.minutes.notes import items as note_items
 from bot.services.minutes.notes import parser, resends, revisions, routine, typed_text
 from bot.services.minutes.notes.revisions import Compose
 from storage.common.database import lock_globally
+from storage.common.form_drafts import SAVED_PREFIX
 from storage.meetings import records as meeting_rows
 from storage.minutes import drafts as draft_rows
 from storage.minutes import records as minutes_rows
 
 _GONE = ErrorMessage(
     "This preview is no longer available. It was saved, discarded or replaced, or is "
-    "more than 30 days old. Use /meeting minutes to see the minutes.",
+    "more than 100 days old. Use /meeting minutes to see the minutes.",
     next_step="/meeting minutes",
 )
 _FORWARD_LIFETIME = timedelta(days=14)
@@ -365,7 +366,7 @@ def load(work: UserUnitOfWork, token: str) -> NotesDraft:
 def keep_for_undo(
     work: UserUnitOfWork, draft: NotesDraft, posted: MinutesSource
 ) -> None:
-    """Keep a saved draft like an unsaved one, so that Undo can show it again."""
+    """Keep a saved draft, so that Undo can show it again."""
     token = undo_token(posted.meeting, posted.revision)
     kept = replace(draft, token=token)
     draft_rows.save(work.session, work.sig.id, work.caller.person.id, kept)
@@ -392,7 +393,7 @@ def reopen(
 
 def undo_token(meeting: Meeting, revision: int) -> str:
     """Return the token under which the draft of a saved version is kept."""
-    return f"saved-{meeting.number}-{revision}"
+    return f"{SAVED_PREFIX}{meeting.number}-{revision}"
 
 
 def preview_of(work: UnitOfWork, draft: NotesDraft) -> NotesPreview:
