@@ -35,7 +35,7 @@ from templates.minutes.messages import circulate_button
 from templates.minutes.moves import move_buttons
 from templates.minutes.preview import other_content_button
 from templates.minutes.preview_items import approval_outcome
-from templates.minutes.questions import left_out
+from templates.minutes.questions import UNLISTED_OWNER, left_out
 from templates.minutes.withdrawals import UNDO_NOTES
 
 FORM = "notes_form"
@@ -119,7 +119,6 @@ def item_form(
     }
     if not is_new:
         kinds[LEFT_OUT] = "Neither: leave it in the text only"
-    owner_hint = f"The notes say “{item.written[:200]}”." if item.written else None
     due_hint = (
         "Leave empty to use the date of the next meeting."
         if preview.next_meeting
@@ -151,7 +150,11 @@ def item_form(
             required=not sentence,
         ),
         forms.multi_select(
-            "owners", "Owner (for an action)", owners, values.owners, hint=owner_hint
+            "owners",
+            "Owner (for an action)",
+            owners,
+            values.owners,
+            hint=_owner_hint(item),
         ),
         forms.date_picker("due", "Due date (for an action)", values.due, hint=due_hint),
         status,
@@ -159,6 +162,14 @@ def item_form(
         title="Add an item" if is_new else "Edit an item",
         submit="Done",
     )
+
+
+def _owner_hint(item: NotesItem) -> str:
+    """Say whom the notes name, and what to do about an owner who isn't listed."""
+    written = f"The notes say “{item.written[:200]}”. " if item.written else ""
+    if item.unknown_owner and item.newcomers:
+        return f"{written}Leave this as it is and I'll invite them to join."
+    return f"{written}{UNLISTED_OWNER}"
 
 
 def clusters_form(state: NotesState, preview: NotesPreview) -> View:

@@ -25,6 +25,10 @@ OWNER = "notes_owner"
 SOME_CLUSTERS = "notes_some_clusters"
 LINKS = ("notes_link_none", "notes_link_1", "notes_link_2")
 ANSWERS = {f"notes_answer_{answer}": answer for answer in Answer}
+UNLISTED_OWNER = (
+    "If the owner hasn't joined the group yet, save the action without one. You can "
+    "then assign it to them with /action assign."
+)
 _ACTION_IDS = {answer: action_id for action_id, answer in ANSWERS.items()}
 _MAX_CANDIDATES = 5
 _MAX_QUOTE = 260
@@ -42,8 +46,11 @@ _MISSING = {
 def about_item(view: NotesPreview, index: int, item: NotesItem) -> Content:
     """Ask the first open question about an item."""
     controls = list(_controls(view, index, item))
+    question = item_question(view, item)
+    if not (item.choices or item.candidates) and item.questions[0] is Question.OWNER:
+        question += f"\n{UNLISTED_OWNER}"
     return (
-        item_question(view, item),
+        question,
         ActionsBlock(block_id=block_id(view, index, "answer"), elements=controls),
     )
 
