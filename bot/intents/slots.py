@@ -416,7 +416,8 @@ def find_later_period(text: str, today: date) -> Period | None:
     start = resolve(days[0][0], today) if days else None
     if start is None or start <= today:
         return None
-    first, last = days[0], days[-1]
+    first = days[0]
+    last = days[-1]
     is_range = _BETWEEN_DAYS().fullmatch(english[first.end() : last.start()])
     if not (is_range or _BEFORE_START().fullmatch(english[: first.start()])):
         return None

@@ -119,6 +119,7 @@ def item_form(
     }
     if not is_new:
         kinds[LEFT_OUT] = "Neither: leave it in the text only"
+    owner_hint = _owner_hint(item)
     due_hint = (
         "Leave empty to use the date of the next meeting."
         if preview.next_meeting
@@ -150,11 +151,7 @@ def item_form(
             required=not sentence,
         ),
         forms.multi_select(
-            "owners",
-            "Owner (for an action)",
-            owners,
-            values.owners,
-            hint=_owner_hint(item),
+            "owners", "Owner (for an action)", owners, values.owners, hint=owner_hint
         ),
         forms.date_picker("due", "Due date (for an action)", values.due, hint=due_hint),
         status,

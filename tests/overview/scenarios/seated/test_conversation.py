@@ -295,7 +295,9 @@ def test_unknown_section_is_reported_before_confirmation(slack, sig):
     member = slack.person("UMEMBER")
     send_dm(slack, member, 'I want to comment on the section "Outlok chapter"')
 
-    error = wait_for_dm(slack, member, "no section called “Outlok chapter”")
+    error = wait_for_dm(
+        slack, member, "no section called “Outlok”. Did you mean Outlook?"
+    )
 
     assert member.press(error, "View outline").ok
 
