@@ -37,6 +37,7 @@ from templates.meetings import attendance as attendance_views
 from templates.meetings.cards import MeetingButton
 from templates.minutes import (
     document,
+    last_check,
     notes,
     preview,
     preview_list,
@@ -54,6 +55,7 @@ def bind(on: Router) -> None:
     on.action(requests.ADD, handler=_add)
     on.form(notes.FORM, on_submit=_submit_notes)
     on.action(preview_parts.TICK, handler=_save_checkboxes)
+    on.action(last_check.KEEP, handler=_leave_for_saving)
     on.action(*preview.PAGES, notes.REVIEW, handler=_turn_page)
     on.action(preview_list.CORRECT, preview_parts.NEW_ITEM, handler=_edit_item)
     on.options(notes.SENTENCE, handler=_find_sentence)
@@ -276,6 +278,10 @@ def _save_checkboxes(request: Request) -> None:
     sync_checkboxes(*draft_target(request))
 
 
+def _leave_for_saving(_: Request) -> None:
+    """Do nothing, as Slack sends these checkboxes again with the button."""
+
+
 def sync_checkboxes(request: Request, ref: DraftItemRef) -> NotesPreview:
     """Save the state of the message's checkboxes and return the preview."""
     ticks = preview.read_checkboxes(request.args.body)
@@ -404,8 +410,11 @@ def _save(request: Request) -> None:
         return
     current = sync_checkboxes(request, ref)
     if request.action_id == preview.SAVE_ALL:
-        request.run(answers.accept_overlooked, token=ref.token)
-    elif request.action_id == preview.SAVE and current.draft.overlooked:
+        declined = last_check.read_declined(request.args.body)
+        current = request.run(
+            answers.accept_overlooked, token=ref.token, declined=declined
+        )
+    if request.action_id != preview.SAVE_TICKED and current.draft.overlooked:
         request.reply(preview.overlooked(current), instead=True)
         return
     _save_draft(request, ref.token, ticks)

@@ -8,13 +8,11 @@ from slack_sdk.models.blocks import (
 )
 
 from bot.domain.meetings import MinutesStatus
-from bot.domain.minutes.answers import Question
 from bot.domain.minutes.drafts import (
     FIRST_ROW,
     FIRST_TO_REVIEW,
     OWN_DOWNLOAD,
     NotesDraft,
-    NotesItem,
     NotesItemKind,
     NotesPreview,
 )
@@ -27,7 +25,6 @@ from templates.common.messages import (
     Content,
     Post,
     button,
-    pack_lines,
     row,
     section,
     truncate_list,
@@ -35,7 +32,13 @@ from templates.common.messages import (
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, long_date, series
 from templates.meetings.formatting import bold_title
-from templates.minutes import preview_items, preview_list, preview_parts, routine
+from templates.minutes import (
+    last_check,
+    preview_items,
+    preview_list,
+    preview_parts,
+    routine,
+)
 from templates.minutes.buttons import CorrectButton, DraftItemRef
 from templates.minutes.changes import differences, not_carried_over
 from templates.minutes.live import minutes_button
@@ -144,29 +147,16 @@ def other_content_button(draft: NotesDraft) -> ButtonElement | None:
 def overlooked(view: NotesPreview) -> Post:
     """Ask whether to save the unticked suggestions and the unanswered changes."""
     items = view.draft.overlooked
-    quotes = [f"> {_overlooked_line(view, item)}" for item in items.values()]
     these, them = ("this", "it") if len(items) == 1 else ("these", "them")
-    ref = item_ref(view, min(items))
+    ref = item_ref(view, min(items) if min(items) < FIRST_TO_REVIEW else 0)
     return Post.of(
-        f"*Save {these} too?* Otherwise I'll only keep {them} in the text.",
-        pack_lines(truncate_list(quotes, _MAX_QUOTES, "…and {} more.")),
+        f"*Save {these} too?* I wasn't sure about {them}. What you leave out stays in "
+        "the text of the minutes.",
+        last_check.checklist(view),
         button(f"Save {these} too", SAVE_ALL, ref, style="primary"),
         button(f"Leave {them} out", SAVE_TICKED, ref),
         button("Back to the preview", PAGES[0], ref),
     )
-
-
-def _overlooked_line(view: NotesPreview, item: NotesItem) -> str:
-    if not item.is_unanswered_change:
-        label = "Decision" if item.is_decision else "Action"
-        return f"*{label}:* {next(preview_items.lines(view, item))}"
-    changes = []
-    if Question.NEW_OWNER in item.questions:
-        changes.append(f"taken over by {preview_items.names(view, item.hinted.owners)}")
-    if Question.NEW_DUE in item.questions and item.hinted.due:
-        changes.append(f"now due on {long_date(item.hinted.due)}")
-    title = truncate(mrkdwn(preview_items.title(item)), _MAX_QUOTE)
-    return f"*Change:* {title}: {', '.join(changes)}"
 
 
 def _head(draft: NotesDraft) -> str:

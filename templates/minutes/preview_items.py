@@ -93,6 +93,8 @@ def lines(view: NotesPreview, item: NotesItem) -> Iterator[str]:
     yield " · ".join(parts)
     if item.remark and not item.entry:
         yield f"Status in the notes: “{truncate(mrkdwn(item.remark), _MAX_OLD_TEXT)}”"
+    elif item.report:
+        yield f"You wrote “{truncate(mrkdwn(item.report), _MAX_TEXT)}”"
     elif item.choices and item.is_done:
         yield f"Status in the notes: {item.stated_status}"
     for number, values in item.choices.items():

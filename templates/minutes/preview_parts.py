@@ -25,11 +25,11 @@ def block_id(view: NotesPreview, index: int, role: str) -> str:
     return f"{item_ref(view, index)}:{view.draft.revision}:{role}"
 
 
-def tick(label: str, *, is_on: bool) -> CheckboxesElement:
+def tick(label: str, *, is_on: bool, action_id: str = TICK) -> CheckboxesElement:
     """Return a single checkbox."""
     checkbox = option("on", label)
     return CheckboxesElement(
-        action_id=TICK,
+        action_id=action_id,
         options=[checkbox],
         initial_options=[checkbox] if is_on else None,
     )

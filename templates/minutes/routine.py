@@ -44,7 +44,9 @@ def _option(index: int, item: NotesItem) -> Option:
     facts = [preview_items.action_refs(item.numbers)]
     if item.is_copy:
         facts.append("tick only if every cluster has finished")
-    if values.due:
+    if item.report:
+        facts.append(f"“{strip_markup(item.report)}”")
+    elif values.due:
         facts.append(f"due {long_date(values.due)}")
     return option(str(index), values.text, {str(index): " · ".join(facts)})
 

@@ -2,33 +2,22 @@
 
 import re
 from calendar import month_name
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable
 from dataclasses import replace
 from datetime import date, timedelta
-from itertools import islice, pairwise
 
 from bot.domain.minutes.drafts import NotesItem
 from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import ItemValues
 from bot.domain.minutes.notes.actions import read_due
-from bot.domain.minutes.notes.duplicates import keywords
-from bot.domain.minutes.notes.models import MAX_ITEM_LENGTH
-from bot.domain.minutes.notes.prose import NEXT_DATE, split_statements
+from bot.domain.minutes.notes.signals import CHANGE, HANDOVER
 from bot.domain.minutes.notes.vocabulary import PARTICIPLE, mentions
 
-_HANDOVER = (
-    r"(?:tak\w+|took|hand\w*) (?:\w+ ){0,3}?over|reassigned"
-    "|instead of (?:me|him|her)|continues? with (?:it|this)"
+# In prose, "she is on leave in May" is more usual than "she will finish in May".
+_NO_DEADLINE = re.compile(
+    rf"\bin (?:{'|'.join(month_name[1:])})\b(?! \d\d?\b)|\blast \w+day"
 )
-CHANGE = (
-    rf"{_HANDOVER}|postpon\w+|delayed|pushed|slipped|"
-    "extended|moved|new (?:date|deadline)|needs? (?:until|till)|more time|try again"
-)
-_DEADLINE = r"deadline|(?:by|before|until) (?:the )?(?:\d\w*|\w+day|end)"
-# Dates say nothing about the subject, and "not" has the same stem as "note".
-_NO_SUBJECT = re.compile(rf"\bnot\b|\b\d\d? (?:{'|'.join(month_name[1:])})\b")
 _MAX_WORDS = 60
-_MAX_LINES = 50
 _MAX_DATE_WORDS = 4
 # A later reading of "asked in March" is more likely a day in the past.
 _AHEAD = timedelta(days=270)
@@ -45,7 +34,8 @@ def with_hints(
     """Note what a comment says that differs from the row; ``key_of`` finds a member."""
     if not (item.comment and item.numbers) or item.is_done:
         return item
-    words = [word.rstrip(".") for word in _WORD.findall(item.comment)[:_MAX_WORDS]]
+    text = item.comment if item.entry else _NO_DEADLINE.sub("", item.comment)
+    words = [word.rstrip(".") for word in _WORD.findall(text)[:_MAX_WORDS]]
     is_past = _DONE_ON.fullmatch(item.comment) and not mentions(CHANGE, item.comment)
     due = None if is_past else _latest_day(words, history.blank.at.date())
     known = set(item.outcome.owners)
@@ -64,51 +54,15 @@ def with_hints(
     return replace(item, hinted=hinted)
 
 
-def find_comments(
-    items: Sequence[NotesItem], text: str, reports: Mapping[str, int] | None = None
-) -> Iterator[NotesItem]:
-    """Return the actions that a sentence may postpone or hand over, with its words.
-
-    ``reports`` has the lines that are known to report on an action, with its index.
-    """
-    reports = reports or {}
-    lines = (
-        line for line in text.split("\n") if line in reports or mentions(CHANGE, line)
-    )
-    comments: dict[int, str] = {}
-    for line in islice(lines, _MAX_LINES):
-        subject = [reports[line]] if line in reports else []
-        sentences = split_statements(line[:MAX_ITEM_LENGTH].strip(" -*•◦"))
-        for before, sentence in pairwise(["", *sentences]):
-            if mentions(NEXT_DATE, sentence):
-                continue
-            if mentions(CHANGE, sentence):
-                found = best_fit(items, sentence) or best_fit(items, before) or subject
-            else:
-                found = subject if mentions(_DEADLINE, sentence) else []
-            for at in found:
-                comments[at] = f"{comments.get(at, '')} {sentence}".strip()
-    return (replace(items[at], comment=words) for at, words in comments.items())
-
-
-def best_fit(items: Sequence[NotesItem], sentence: str) -> list[int]:
-    """Return the indexes of the actions that share the most words with a sentence."""
-    sentence = _NO_SUBJECT.sub("", sentence)
-    words = keywords(sentence)
-    # A name counts for less: "Clara said" isn't about "Send the logo to Clara".
-    ordinary = keywords(" ".join(filter(str.islower, sentence.split())))
-    titles = (keywords(item.outcome.text) for item in items)
-    scores = [len(words & title) + len(ordinary & title) for title in titles]
-    return [at for at, score in enumerate(scores) if 0 < score == max(scores)]
-
-
 def _possible_owners(item: NotesItem) -> list[str]:
     """Return a comment's capitalised words, those before "takes over" first."""
-    before, *after = re.split(rf"(?i)\b(?:{_HANDOVER})\b", item.comment, maxsplit=1)
+    before, *after = re.split(rf"(?i)\b(?={HANDOVER}\b)", item.comment, maxsplit=1)
     if not (after or item.entry):  # prose names people for many other reasons
         return []
     words = [*reversed(_WORD.findall(before)), *_WORD.findall("".join(after))]
-    return [word.rstrip(".") for word in words if word[0].isupper()][:_MAX_WORDS]
+    return [
+        word.rstrip(".") for word in words if word[0].isupper() or word in {"me", "me."}
+    ][:_MAX_WORDS]
 
 
 def _latest_day(words: list[str], held_on: date) -> date | None:

@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
+from itertools import islice
 
 from bot.domain.actions import ActionStatus
 from bot.domain.group.models import Person
@@ -17,6 +18,9 @@ from bot.domain.minutes.text_changes import TextChange
 
 # About 150 pages; escaped for Markdown, it still fits into a version of the minutes.
 MAX_NOTES = 450_000
+_SEARCHED_TEXT = 20_000
+# More would not fit in a message.
+_MAX_OVERLOOKED = 10
 MAX_DECISION = 2000
 ITEM_FIELDS = ("text", "owners", "due")
 # The other parts of a preview are numbered from here, beyond any item.
@@ -75,6 +79,7 @@ class NotesItem:
     ``newcomers`` are Slack's ids of the ``written`` owners, if all are in the channel.
     ``hinted`` is another owner or date that the row's ``comment`` mentions.
     ``is_untouched`` marks a suggestion that the user has yet to tick or leave out.
+    ``report`` is what free notes say about an open action.
     """
 
     kind: NotesItemKind
@@ -134,6 +139,7 @@ class NotesItem:
     comment: str = ""
     hinted: ItemValues = field(default_factory=ItemValues)
     is_untouched: bool = False
+    report: str = ""
 
     @property
     def is_asked(self) -> bool:
@@ -415,6 +421,11 @@ class NotesDraft:
     guessed_from: str = ""
 
     @property
+    def searched_text(self) -> str:
+        """The part of the text that is searched for answers to routine questions."""
+        return self.text[:_SEARCHED_TEXT]
+
+    @property
     def unmentioned(self) -> dict[int, NotesItem]:
         """The actions to review that no change or question is about, by index."""
         mentioned = {
@@ -432,12 +443,17 @@ class NotesDraft:
 
     @property
     def overlooked(self) -> dict[int, NotesItem]:
-        """The suggestions and changes that saving would drop unnoticed, by index."""
-        return {
-            index: item
-            for index, item in enumerate(self.items)
-            if item.is_unanswered_change or (item.is_untouched and not item.selected)
-        }
+        """The first suggestions and changes that saving would drop, by index."""
+        finished = {item.numbers for item in self.to_review if item.selected}
+        found = (
+            (index, item)
+            for index, item in (*enumerate(self.items), *self.unmentioned.items())
+            if item.is_unanswered_change
+            or (
+                item.is_untouched and not item.selected and item.numbers not in finished
+            )
+        )
+        return dict(islice(found, _MAX_OVERLOOKED))
 
     @property
     def open_rows(self) -> dict[int, UnclearRow]:

@@ -8,10 +8,10 @@ from bot.domain.actions import ALL_CLUSTERS
 from bot.domain.actions.numbers import listed_numbers
 from bot.domain.group.owners import OwnerIndex
 from bot.domain.minutes.answers import Question
-from bot.domain.minutes.comment_cells import CHANGE
 from bot.domain.minutes.drafts import NotesItem
 from bot.domain.minutes.notes import statuses, vocabulary
 from bot.domain.minutes.notes.models import MAX_ITEM_LENGTH, ProposedAction
+from bot.domain.minutes.notes.signals import CHANGE
 from bot.domain.minutes.notes.template.action_lines import clusters_named
 from bot.domain.minutes.notes.vocabulary import mentions
 

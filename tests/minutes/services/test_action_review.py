@@ -4,6 +4,8 @@ from datetime import date
 
 import pytest
 
+from bot.services.minutes.notes import answers
+
 from support.meetings.monthly_minutes import after_first_minutes, table
 
 pytestmark = pytest.mark.extended
@@ -90,9 +92,9 @@ def test_report_under_any_heading_starts_unticked_and_stays_so(group):
         "- poster for the Zoom webinar - Piet"
     )
 
-    view = group.preview(2, text)
-    assert not view.draft.overlooked
-    group.confirm(group.reply(view, "yes"))
+    view = group.reply(group.preview(2, text), "yes")
+    assert all(item.numbers for item in view.draft.overlooked.values())
+    group.confirm(view)
     group.save(2, f"{text}\n\nIt rained.")
 
     actions = group.actions()
@@ -221,3 +223,94 @@ def test_deadline_leaves_the_title_of_a_listed_task(group):
     for line, expected in cases.items():
         (item,) = group.preview(2, f"To do:\n- {line}").draft.items
         assert (item.text, item.due) == expected
+
+
+def accepted(group, text):
+    """Save notes with everything that is uncertain accepted."""
+    token = group.preview(2, f"Present: Anna Tamm\n\n{text}").draft.token
+    group.confirm(group.do(answers.accept_overlooked, token=token))
+
+
+@pytest.mark.essential
+def test_report_in_other_words_closes_an_action_only_once_accepted(group):
+    text = "Anna has paid for the Zoom licence.\n\nThe registration page was scrapped."
+    draft = group.preview(2, text).draft
+    assert not any(item.selected for item in (*draft.items, *draft.to_review))
+
+    accepted(group, text)
+
+    assert group.statuses() == ["open", "open", "done", "cancelled", "open", "open"]
+
+
+def test_action_that_is_ticked_as_done_is_not_offered_for_cancelling(group):
+    draft = group.preview(2, "The registration page was scrapped.").draft
+    (at,) = (at for at, item in draft.unmentioned.items() if item.numbers == (4,))
+
+    assert draft.overlooked
+    assert not draft.with_ticks({at: True}).overlooked
+
+
+def test_sentence_about_something_else_is_no_report(group):
+    for text in (
+        "Anna booked her flight.",
+        "Anna got two offers.",
+        "Zoom licence",
+        "We agreed that the registration page is in French.",
+        "Registration and licence were discussed by Anna and Piet.",
+    ):
+        draft = group.preview(2, text).draft
+        assert not any(i.selected or i.is_untouched for i in draft.to_review), text
+
+
+def test_date_and_owner_of_unfinished_work_are_offered_in_any_words(group):
+    cases = {
+        "The page is half built. We aim now at 28 February.": (date(2027, 2, 28), 0),
+        "1.4 Page: not started. Piet is on leave in May.": None,
+        "The page isn't ready, Piet asked the agency last Friday.": None,
+        "Page: no progress. Anna does it instead.": (None, 1),
+        "The page is late. Piet gives it to me.": (None, 1),
+        "Piet made the page. Anna will announce it on 3 May.": None,
+    }
+    for text, expected in cases.items():
+        changes = [
+            (item.hinted.due, len(item.hinted.owners))
+            for item in group.preview(2, text).draft.items
+            if item.is_unanswered_change
+        ]
+        assert changes == ([expected] if expected else []), text
+
+
+def test_sentence_in_the_present_tense_is_offered_unless_it_only_tells(group):
+    cases = {
+        "Piet clarifies the fees with a lawyer.": ["Clarify the fees with a lawyer"],
+        "I ask the board for money.": ["Ask the board for money"],
+        "Piet > poster for the fair": ["Poster for the fair"],
+        "Piet, could you call the printer?": ["Call the printer"],
+        "Piet's going to have a word with Jo.": ["Have a word with Jo"],
+        "Piet is gathering the logos.": ["Gathering the logos"],
+        "It is late. He'll call the printer.": ["Call the printer"],
+        "We extend the call to 31 May.": ["We extend the call to 31 May"],
+        "From now on, meetings are online.": ["From now on, meetings are online"],
+        "Piet explains the fees.": [],
+        "Piet needs more coffee.": [],
+        "Piet: the fees are high": [],
+        "Piet is hoping for rain.": [],
+        "Piet rounds it off.": [],
+        "Quentin clarifies the fees.": [],
+        "I write you a few lines before I forget.": [],
+        "We think the fees are high.": [],
+        "We talked about fees.": [],
+        "Maybe, we print a poster.": [],
+    }
+    for text, titles in cases.items():
+        draft = group.preview(2, f"Present: Anna Tamm\n\n{text}").draft
+        assert [item.text for item in draft.items if item.is_untouched] == titles, text
+        assert not any(item.selected for item in draft.items), text
+
+
+def test_two_people_in_one_sentence_get_a_task_each(group):
+    text = "Piet will call the printer, and I will order the lunch."
+
+    items = group.preview(2, text).draft.items
+
+    assert [item.text for item in items] == ["Call the printer", "Order the lunch"]

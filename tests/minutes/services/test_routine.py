@@ -269,7 +269,7 @@ def test_routine_lines_make_no_new_records(group):
 
     draft = group.preview(2, text).draft
 
-    assert not draft.overlooked
+    assert not any(item.is_untouched for item in draft.items)
     new = [item for item in draft.items if not (item.numbers or item.is_done)]
     assert not [item.text for item in new if item.selected or item.questions]
 

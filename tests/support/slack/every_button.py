@@ -212,6 +212,7 @@ def _unseen_buttons(sig_id):
         "attendance_to_minutes": "1",
         **dict.fromkeys(("notes_save_all", "notes_save_ticked"), f"{sig_id}:token:0"),
         **dict.fromkeys(("notes_move_next", "notes_cancel_next"), f"{sig_id}:token:1"),
+        "notes_keep_item": f"{sig_id}:token:0",
         "notes_finish": f"{sig_id}:1:1",
         **dict.fromkeys(ANSWERS, f"{sig_id}:token:0:status"),
         **{f"minutes_{name}": "1:1" for name in _IN_MINUTES_MENU},

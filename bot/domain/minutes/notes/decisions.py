@@ -5,7 +5,14 @@ from collections import defaultdict
 from dataclasses import replace
 
 from bot.domain.common.text import shorten
-from bot.domain.minutes.notes import amendments, motions, prose, vocabulary, vote_words
+from bot.domain.minutes.notes import (
+    amendments,
+    loose,
+    motions,
+    prose,
+    vocabulary,
+    vote_words,
+)
 from bot.domain.minutes.notes.actions import as_sentence
 from bot.domain.minutes.notes.agreements import Assembly
 from bot.domain.minutes.notes.duplicates import deduplicate
@@ -450,7 +457,11 @@ class DecisionCollector:
                 text = as_sentence(sentence)
                 decision = ProposedDecision(text=text, agenda_item=self._agenda_item)
                 self._clear.append(decision)
-        elif prose.mentions_decision(sentence) or self._assembly.may_record(sentence):
+        elif (
+            prose.mentions_decision(sentence)
+            or self._assembly.may_record(sentence)
+            or (is_informal and loose.may_decide(sentence))
+        ):
             self._offer(sentence)
 
     def _offer(self, text: str) -> None:

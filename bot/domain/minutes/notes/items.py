@@ -5,7 +5,14 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.domain.common.folding import fold_aligned
-from bot.domain.minutes.notes import motions, prose, tables, vocabulary, vote_words
+from bot.domain.minutes.notes import (
+    loose,
+    motions,
+    prose,
+    tables,
+    vocabulary,
+    vote_words,
+)
 from bot.domain.minutes.notes.actions import (
     ActionReader,
     as_sentence,
@@ -475,7 +482,9 @@ class ItemCollector:
                 others.append(sentence)
             if is_statement and self._add_assigned(sentence, line):
                 continue
-            if is_statement and len(self._guessed_actions) < MAX_GUESSES:
+            is_request = loose.is_request(sentence[:MAX_ITEM_LENGTH])
+            has_room = len(self._guessed_actions) < MAX_GUESSES
+            if (is_statement or is_request) and has_room:
                 self._add_loose_task(sentence, line, is_commitment=is_task)
         self._add_prose(" ".join(others))
 
@@ -484,15 +493,19 @@ class ItemCollector:
     ) -> None:
         """Tick "Jo books it by 3 May", and only suggest what is less definite."""
         is_dated = has_owner_and_deadline(sentence, self._reader)
-        is_planned = prose.is_task_in_present_tense(sentence, self._reader.people)
-        if not (is_dated or is_commitment or is_planned):
+        is_plain = not (self._assembly.is_formal or self._assembly.speaks_german)
+        planned = loose.find_task(sentence, self._reader.people) if is_plain else ""
+        if planned and not is_commitment:
+            sentence = planned
+            is_dated = has_owner_and_deadline(sentence, self._reader)
+        elif not (is_dated or is_commitment):
             return
         action = self._reader.read(sentence)
         is_doubtful = (
             line.is_struck or is_hedged(sentence) or self._assigned[MAX_ITEMS:]
         )
         is_task = starts_with_verb(action.text) or ends_with_owner_and_date(sentence)
-        if is_dated and is_task and not is_doubtful:
+        if is_dated and (is_task or sentence == planned) and not is_doubtful:
             self._assigned.append(action)
         else:
             self._guessed_actions.append(replace(action, selected=False))

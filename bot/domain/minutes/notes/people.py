@@ -30,8 +30,9 @@ _WITHIN = re.compile(
 )
 _FIRST_PERSON = re.compile(
     r"I(?: will| shall| need to| have to| am going to|['\u2019]ll"
-    r"|(?= (?P<present>\w+) .*\b(?:by|before|until) )) "
+    r"|(?= (?P<present>\w+) .*\b(?:by|before|until) (?!I |we ))) "
 )
+_AND_I = re.compile(r"(?<= and )I(?: will|['\u2019]ll)(?= )")
 _MAX_NAME_WORDS = 5
 
 
@@ -46,7 +47,7 @@ class NameRecogniser:
         author: str = "",
     ) -> None:
         self._group = group
-        self._author = author
+        self.author = author
         self._known: dict[str, bool] = {}
         self._names: set[str] = set()
         self._first_names: set[str] = set()
@@ -73,12 +74,14 @@ class NameRecogniser:
 
     def with_author(self, text: str) -> str:
         """Replace the "I" of "I will ..." by the author's name, if that is known."""
+        if self.author:
+            text = _AND_I.sub(lambda _: f"{self.author} will", text)
         first_person = _FIRST_PERSON.match(text)
-        if not (first_person and self._author):
+        if not (first_person and self.author):
             return text
         task = text[first_person.end() :]
         is_task = not first_person["present"] or starts_with_verb(task)
-        return f"{self._author} will {task}" if is_task else text
+        return f"{self.author} will {task}" if is_task else text
 
     def is_known(self, name: str) -> bool:
         """Whether a name matches an attendee or someone in the group."""
@@ -92,7 +95,7 @@ class NameRecogniser:
 
     def _is_attendee(self, name: str) -> bool:
         """Whether a name is the author's or one of those listed in the notes."""
-        if name and name == self._author:
+        if name and name == self.author:
             return True
         parts = name_words(name)
         if not parts:

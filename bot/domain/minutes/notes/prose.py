@@ -1,12 +1,14 @@
 """Recognise decisions and commitments in ordinary sentences."""
 
 import re
+from collections.abc import Iterator
 from itertools import pairwise
 
 from bot.domain.common.folding import fold_aligned
 from bot.domain.common.sentences import sentence_spans
 from bot.domain.group.owners import means_everyone
 from bot.domain.minutes.notes import motions, vocabulary, vote_words
+from bot.domain.minutes.notes.models import MAX_ITEM_LENGTH
 from bot.domain.minutes.notes.people import NameRecogniser, starts_with_verb
 from bot.domain.minutes.notes.vocabulary import pattern
 
@@ -74,11 +76,6 @@ _WORK = re.compile(
 _NEW_WORK = f"(?!asked)(?:{vocabulary.UNDERTAKING})|please|promised|assigned|tasked"
 _NEXT_STEP = re.compile(r",? and (?P<owner>(?:[A-ZÀ-Þ]\w+ ){1,2})?(?=will )")
 _PROMISE = re.compile(r"(\w+) (?:was|is) [\w ,]+ s?he promised (?:\w+ ){0,3}?to (.+)")
-# In the present tense, other verbs mostly tell what someone does at the meeting.
-_PRESENT_TASK = re.compile(
-    r"(\w+(?: \w+)?) (?:check|send|book|contact|write|draft|prepare|collect|find"
-    r"|organi[sz]e|invite|order|arrange|create)s \S"
-)
 _REFERS_BACK = "it|its|them|their|this|these|those|him|her|one|again|rest|others?"
 _NO_PROGRESS = (
     "no (?:news|update|progress)|not (?:yet )?(?:done|finished|ready|started)"
@@ -89,6 +86,8 @@ _SUBJECT_DELAYED = rf"^\w+ \w+:? (?:still )?(?:{_NO_PROGRESS})"
 _NEW_TIME = re.compile(
     rf"(?i)\b{_RESCHEDULED} .*?\b(?:to|until) (.+?)(?: because |\.?$)"
 )
+_BULLET = re.compile(r"^[-*•◦>\s]*(?:(?:\d\d?(?:\.\d\d?)?[.)/]?|[a-z]\)) (?=[A-Z]))?")
+_ROW_OR_STRUCK = re.compile(r"[|~]|\w\t")
 _MODAL = r"\b(?:will|would|shall|should|must|stays?|remains?)\b"
 
 
@@ -104,6 +103,13 @@ def split_statements(text: str) -> list[str]:
             statements.append(text[done:end])
             done = start
     return [*statements, text[done:]]
+
+
+def plain_lines(text: str) -> Iterator[str]:
+    """Yield the lines without their bullets, except table rows and struck-out text."""
+    for line in text.split("\n"):
+        if line.strip() and not (line[MAX_ITEM_LENGTH:] or _ROW_OR_STRUCK.search(line)):
+            yield _BULLET.sub("", line).strip()
 
 
 def mentions_decision(sentence: str) -> bool:
@@ -209,12 +215,6 @@ def reports_work(text: str, people: NameRecogniser) -> bool:
         return False
     subject = match["subject"].strip()
     return subject.lower() in {"we", "everyone"} or people.are_members(subject)
-
-
-def is_task_in_present_tense(sentence: str, people: NameRecogniser) -> bool:
-    """Whether a sentence is like "Anna books the room"."""
-    match = _PRESENT_TASK.match(sentence)
-    return match is not None and people.are_members(match[1])
 
 
 def gives_work(text: str) -> bool:

@@ -230,7 +230,9 @@ def with_sections(
     """
     stack: list[_OpenSection] = []
     padded = [_NO_LINE, *_with_roll_headings([*_with_plain_labels(lines)]), _NO_LINE]
-    opening = [*filter(_is_follow_up, lines[: len(lines) // 3][:-1])]
+    # A heading has at least one line beneath it.
+    first_third = lines[: len(lines) // 3]
+    opening = [*filter(_is_follow_up, first_third[:-1])]
     for previous, line, below in zip(padded, padded[1:], padded[2:], strict=False):
         section = NotesSection.REVIEW if line in opening else _section_started_by(line)
         in_actions = stack and stack[-1].section is NotesSection.ACTIONS

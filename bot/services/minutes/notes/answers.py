@@ -12,7 +12,7 @@ from bot.domain.minutes.edits import from_notes
 from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query
 from bot.services.minutes import live
-from bot.services.minutes.notes import drafts, parser, resends, routine
+from bot.services.minutes.notes import action_review, drafts, parser, resends, routine
 from bot.services.minutes.notes.revisions import Compose
 from storage.minutes import drafts as draft_rows
 
@@ -42,13 +42,18 @@ def answer(
 
 
 @command(Permission.WRITE_MINUTES)
-def accept_overlooked(work: UserUnitOfWork, *, token: str) -> NotesPreview:
-    """Tick the untouched suggestions, and confirm the unanswered changes."""
+def accept_overlooked(
+    work: UserUnitOfWork, *, token: str, declined: Collection[int] = ()
+) -> NotesPreview:
+    """Accept the untouched suggestions and unanswered changes, unless ``declined``."""
     draft = drafts.load(work, token)
     for index, item in draft.overlooked.items():
-        draft = draft.with_ticks({index: True})
+        is_wanted = index not in declined
+        choice = Answer.YES if is_wanted else Answer.NO
+        # Ticking it first marks it as seen.
+        draft = draft.with_ticks({index: True}).with_ticks({index: is_wanted})
         for question in item.questions:
-            draft = questions.with_answer(draft, index, question, Answer.YES, ())
+            draft = questions.with_answer(draft, index, question, choice, ())
     return drafts.save_changed(work, draft)
 
 
@@ -79,5 +84,5 @@ def resume(
     draft = parser.read(work, saved.text, names=names, held=number, part=0)
     draft = resends.with_correction(work, draft, names, compose)
     draft = routine.with_questions(work, draft, names)
-    draft = routine.with_unanswered_changes(work, draft, saved)
+    draft = action_review.with_unanswered_changes(work, draft, saved)
     return replace(draft, file_name=saved.file_name, resolves={})

@@ -26,12 +26,12 @@ from bot.services.meetings.lookup import get_by_number
 from bot.services.minutes import approvals, circulation, live, statements
 from bot.services.minutes import commands as minutes_commands
 from bot.services.minutes.notes import (
+    action_review,
     drafts,
     parser,
     records,
     resends,
     revisions,
-    routine,
 )
 from bot.services.minutes.notes import items as note_items
 from bot.services.minutes.notes.records import SavedItems
@@ -68,7 +68,7 @@ def save(
     number = meeting.number
     revisions.require_unchanged(work, draft)
     items = note_items.up_to_date(work, replace(draft, meeting=number)).items
-    draft = routine.with_finished(replace(draft, items=items))
+    draft = action_review.with_finished(replace(draft, items=items))
     version = NewVersion(work, meeting, draft, compose, names or {})
     shown = draft.stored_attendance or meeting.attendance
     save_attendance(work, meeting, draft.attendance, shown)

@@ -2,8 +2,9 @@
 
 import re
 from collections import ChainMap
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
+from functools import cache
 
 from bot.domain.actions import ALL_CLUSTERS
 from bot.domain.group.owners import OwnerIndex
@@ -21,7 +22,7 @@ from bot.domain.minutes.notes.template.places import prepared_at
 from bot.domain.minutes.questions import with_questions
 from bot.domain.minutes.status_cells import with_remark, with_status_question
 from bot.services.group import owners
-from bot.services.group.unit_of_work import UnitOfWork
+from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork
 from bot.services.minutes import approvals, statements
 from bot.services.minutes.notes import prefilled
 from storage.actions import statements as statement_rows
@@ -132,15 +133,24 @@ def with_comment_hints(
     work: UnitOfWork, draft: NotesDraft, index: OwnerIndex, history: History
 ) -> NotesDraft:
     """Note the other owners and due dates that the items' comments mention."""
+    key_of = member_keys(work, index)
+    items = (with_hints(item, history, key_of) for item in draft.items)
+    return replace(draft, items=tuple(items))
 
+
+def member_keys(work: UnitOfWork, index: OwnerIndex) -> Callable[[str], str]:
+    """Return a function for the key of the member that a word names, if any."""
+
+    @cache
     def key_of(word: str) -> str:
+        if word in {"I", "me", "my", "My"} and isinstance(work, UserUnitOfWork):
+            return work.directory().people.get(work.caller.person.id, "")
         match = index.resolve(word)
         if match.owner is None or match.is_partial:
             return ""
         return owners.key_of(match.owner, work.directory())
 
-    items = (with_hints(item, history, key_of) for item in draft.items)
-    return replace(draft, items=tuple(items))
+    return key_of
 
 
 def _with_doubts(

@@ -2,7 +2,7 @@
 
 import pytest
 
-from bot.domain.minutes import reports
+from bot.domain.minutes import completion
 
 _LOGOS = "Collect logos from all clusters"
 _LIST = "Update the contact list and send it to the cluster managers"
@@ -63,4 +63,33 @@ _SPEAKERS = "Find three speakers for the webinar"
     ],
 )
 def test_partial_progress_does_not_finish_a_task(task, sentence, is_finished):
-    assert reports._finishes(sentence, task) == is_finished
+    assert completion._finishes(sentence, task) == is_finished
+
+
+_GUIDE = "Write the guide for hospitals"
+
+
+@pytest.mark.parametrize(
+    ("task", "report", "progress"),
+    [
+        (_GUIDE, "Anna wrote the guide.", "DONE"),
+        (_GUIDE, "Anna showed the guide. It is still a little long.", "PROBABLY_DONE"),
+        (_GUIDE, "Anna's guide is out, so nobody asks for one.", "PROBABLY_DONE"),
+        (_GUIDE, "Anna wrote the guide. The annex is missing.", "OPEN"),
+        (_GUIDE, "The guide for hospitals is 70% finished.", "UNCLEAR"),
+        (_GUIDE, "Anna showed an outline of the guide.", "UNCLEAR"),
+        (_GUIDE, "Anna showed the guide, but it has errors.", "OPEN"),
+        (_GUIDE, "Anna showed the guide, she could not finish.", "OPEN"),
+        (_GUIDE, "Anna has begun the guide.", "OPEN"),
+        (_GUIDE, "The guide was held over.", "OPEN"),
+        (_GUIDE, "For the guide we gave Anna until 3 May.", "OPEN"),
+        (_GUIDE, "Anna has the guide on her desk.", "OPEN"),
+        (_GUIDE, "Guide: we renounce, as the price has doubled.", "UNCLEAR"),
+        (_GUIDE, "The guide is no longer needed.", "DROPPED"),
+        (_GUIDE, "The guide was scrapped.", "PROBABLY_DROPPED"),
+        (_GUIDE, "Still no guide, the author cancelled.", "OPEN"),
+        ("Send the open letter", "Our open letter reached the MEPs.", "PROBABLY_DONE"),
+    ],
+)
+def test_report_is_judged_by_its_signs_of_progress(task, report, progress):
+    assert completion.progress_of(report, task, is_listed=False).name == progress

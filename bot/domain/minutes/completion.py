@@ -1,0 +1,230 @@
+"""Judge from a report in free notes how far a task has got."""
+
+import re
+from enum import Enum, auto
+
+from bot.domain.minutes.notes import signals, vocabulary
+from bot.domain.minutes.notes.duplicates import keywords
+from bot.domain.minutes.notes.loose import may_decide
+from bot.domain.minutes.notes.people import starts_with_verb
+from bot.domain.minutes.notes.phrases import any_of
+from bot.domain.minutes.notes.prose import split_statements
+from bot.domain.minutes.notes.vocabulary import mentions
+
+_FINISHED = "(?:done|completed?|finished)"
+_IS = r"(?: (?:is|are|was|were|has|have|been|now))*"
+# Each captures the words that say what has been finished or dropped.
+_IS_FINISHED = re.compile(
+    rf"(?i)(.+?){_IS} {_FINISHED}(?:\W*$|, )"
+    r"|.*\b(?:(?:has|have) (?:finished|completed)|(?:finished|completed) the) (.+)"
+)
+_CLAUSE_END = re.compile(r"[,;] | and | (?:says|said|reported|confirmed|me|us) that ")
+_LABELLED_DONE = re.compile(rf"(?i)\W*(.+?)(?::| -) .*, {_FINISHED}\W*")
+# What else shows that a task is finished, by the task's verb.
+_RESULTS = {
+    "write|draft|prepare|make|create|set|build|design": (
+        "ready|(?<=is )up|live|online|sent|published"
+    ),
+    "send|circulate|distribute": "(?:went|gone) out",
+}
+_NOT_NEEDED = "no longer (?:needed|required|relevant)|(?:is|are|was|were) dropped"
+_IS_DROPPED = re.compile(rf"(?i)\W*we drop ([^,;]+)|(.+?){_IS} (?:{_NOT_NEEDED})")
+_PREPOSITION = re.compile(" (?:of|for|from|to|into|in|on|at|with|about) ")
+_PARTICIPLE = re.compile(
+    r"\b(?:has|have|been|is|are|was|were|(?P<subject>s?he|[A-ZÀ-Þ]\w+))"
+    rf" (?P<verb>{vocabulary.PARTICIPLE})\b"
+)
+# Words for only a part or a stage of some work.
+_PARTS = "draft outline part section chapter structure plan idea"
+_DIGITS = re.compile(r"\b\d\b")
+_ALL = "all|each|every"
+# Before a word in lower case, so not the day in "3 May".
+_QUANTITY = re.compile(
+    r"(?<!all )\b(?i:\d+|one|two|three|four|five|six|seven|eight|most|several|few)"
+    r"(?= [a-z])(?! day| week| month)"
+)
+_OUTCOME = any_of(rf"""{signals.PAST}, {vocabulary.DONE}, ready, live, online, ok,
+    ha(?:s|ve) (?:now )?all,
+    (?:is|are|been) (?:now |all )?(?:in|out|up|through|available|working)(?! on)""")
+_UNFINISHED = any_of(rf"""{signals.CHANGE}, {vocabulary.OPEN}(?<!new), rest, missing,
+    remain\w*, waiting, half\w*, partly, working on, no (?:time|progress), not yet,
+    will (?:\w+ ){{1,2}}(?:it|them), still (?:to|needs?),
+    (?:by|to|until|till|within|before) (?:the )?(?:end|{signals.DAY})""")
+# In a later sentence, these are more often about the result: "It is still cheap".
+_SETBACK = any_of(rf"""but, however, except, apart from, still, yet, lacks?, nearly,
+    almost, late, behind, started, beg[au]n, busy, stuck, underway, barely, slow(?:ly)?,
+    forgot(?:ten)?, sorry, tried, next (?:week|month),
+    (?:could|did|has|have) ?n[o\u2019']t,
+    \w+ (?:of|from) (?:the )?(?!{signals.DAY})(?:\d\d?|three|four|five|six|ten)""")
+_GOES_ON = f"{signals.CHANGE}|still|yet"
+_WORD = re.compile(r"\w+")
+
+
+class Progress(Enum):
+    """How a task stands. What is only probable needs the user's confirmation."""
+
+    UNCLEAR = auto()
+    OPEN = auto()
+    PROBABLY_DONE = auto()
+    DONE = auto()
+    PROBABLY_DROPPED = auto()
+    DROPPED = auto()
+
+
+def states_progress(text: str) -> bool:
+    """Whether a text says how something stands, unlike a heading or an instruction."""
+    words = f"{_OUTCOME}|{_UNFINISHED}|{_SETBACK}|{signals.CALLED_OFF}"
+    return mentions(words, text) or signals.is_doubtful(text)
+
+
+def progress_of(report: str, task: str, *, is_listed: bool) -> Progress:
+    """Return how a task stands; ``is_listed`` if the report is in a list of actions."""
+    sentences = split_statements(report)
+    firm = [each for each in sentences if not signals.is_doubtful(each)]
+    if any(_drops(each, task) for each in firm):
+        return Progress.DROPPED
+    others = _without_words_of(task, report)
+    _, *later = split_statements(others)
+    has_remainder = any(mentions(_UNFINISHED, each) for each in later)
+    if not has_remainder and any(_finishes(each, task) for each in firm):
+        return Progress.DONE
+    if mentions(signals.CALLED_OFF, others) and not mentions(_GOES_ON, others):
+        return Progress.PROBABLY_DROPPED
+    if is_unfinished(others) or not mentions(_OUTCOME, _status_in(others)):
+        return Progress.OPEN
+    return _extent_of(report, task, is_listed=is_listed)
+
+
+def is_unfinished(report: str) -> bool:
+    """Whether a report has any sign that its work is not complete."""
+    has_setback = mentions(_SETBACK, _first_status(report))
+    is_doubtful = signals.is_doubtful(_status_in(report))
+    return has_setback or is_doubtful or mentions(_UNFINISHED, report)
+
+
+def _without_words_of(task: str, report: str) -> str:
+    """Mask a task's own words, so that an "open letter" doesn't count as open."""
+    own = set(_WORD.findall(task.lower())[1:]) - vocabulary.FILLERS
+    return _WORD.sub(lambda w: "something" if w[0].lower() in own else w[0], report)
+
+
+def _first_status(report: str) -> str:
+    return next(filter(states_progress, split_statements(report)), "")
+
+
+def _status_in(report: str) -> str:
+    """Return a report up to its outcome, as the rest often describes the result."""
+    clauses = _first_status(report).split(", ")
+    ends = (at for at, each in enumerate(clauses, start=1) if mentions(_OUTCOME, each))
+    return ", ".join(clauses[: next(ends, None)])
+
+
+def _extent_of(report: str, task: str, *, is_listed: bool) -> Progress:
+    """Return how much of a task the report of an outcome covers."""
+    status = _status_in(report)
+    parts = (stems(status) - stems(task)) & stems(_PARTS)
+    if parts or _is_partial(status, task) or may_decide(status):
+        return Progress.UNCLEAR
+    has_result = mentions(f"{_results_of(task)}|closed|ok", report)
+    is_named = bool(stems(report) & main_stems(task))
+    is_plain = has_result and is_named and not signals.is_doubtful(report)
+    if is_listed and is_plain and not _has_steps(task):
+        return Progress.DONE
+    return Progress.PROBABLY_DONE
+
+
+def _drops(sentence: str, task: str) -> bool:
+    """Whether a sentence is like "The list is no longer needed"."""
+    report = _IS_DROPPED.match(sentence)
+    return report is not None and _names(report[1] or report[2], task)
+
+
+def _finishes(sentence: str, task: str) -> bool:
+    """Whether a sentence is like "The list is done" or "It has been drafted"."""
+    if _is_partial(sentence, task):
+        return False
+    if any(_states_result(clause, task) for clause in _CLAUSE_END.split(sentence)):
+        return True
+    if labelled := _LABELLED_DONE.fullmatch(sentence):
+        return _names(labelled[1], task)
+    report = _IS_FINISHED.match(sentence)
+    if report and _names((report[1] or report[2]).rpartition(", so ")[2], task):
+        return True
+    verb, _, rest = task.partition(" ")
+    last_step = task.rpartition(" and ")[2]
+    verb = last_step.partition(" ")[0] if starts_with_verb(last_step) else verb
+    rest = rest if starts_with_verb(task) else task
+    subject = keywords(re.split(" (?:by|before) ", rest)[0])
+    # What follows a comma may be about something else.
+    shared = len(subject & keywords(report[0] if report else sentence))
+    is_named = shared * 2 > len(subject)
+    for participle in _PARTICIPLE.finditer(sentence):
+        form = vocabulary.IRREGULAR.get(participle["verb"], participle["verb"])
+        if form.startswith(verb.lower()):
+            result = re.split(",| and ", sentence[participle.end() :])[0]
+            # "Anna updated the group on the website" doesn't update the website.
+            if participle["subject"]:
+                is_named &= _names(_PREPOSITION.split(result)[0], task)
+            return is_named or _names(result, task)
+    if report and report[2]:  # "the outline of the summary" isn't the summary
+        is_named &= bool(stems(report[2].partition(" of ")[0]) & stems(task))
+    return is_named and bool(report)
+
+
+def _states_result(clause: str, task: str) -> bool:
+    """Whether a clause has only a task's words and its result: "The page is live"."""
+    stated = re.fullmatch(
+        r"(?i)\W*(?:(?:\w+ )?(?:has )?finished (.+?)"
+        rf"|(?:both )?(.+?){_IS} (?:{_results_of(task)})(?: (?:on|last) .+)?)\W*",
+        clause,
+    )
+    if stated is None or _has_steps(task):
+        return False
+    return _names(stated[1] or stated[2], task)
+
+
+def _results_of(task: str) -> str:
+    """Return a pattern for the words that say that a task is finished."""
+    verb = task.partition(" ")[0].lower()
+    irregular = [past for past, base in vocabulary.IRREGULAR.items() if base == verb]
+    regular = rf"{re.escape(verb.removesuffix('e'))}\w?ed"
+    others = [words for verbs, words in _RESULTS.items() if re.fullmatch(verbs, verb)]
+    return "|".join((_FINISHED, regular, *irregular, *others))
+
+
+def _has_steps(task: str) -> bool:
+    return " and " in task and starts_with_verb(task.rpartition(" and ")[2])
+
+
+def _is_partial(sentence: str, task: str) -> bool:
+    """Whether a report is provisional, or has another quantity than the task."""
+    wanted = _quantities(task)
+    reported = _quantities(sentence)
+    is_short_of_all = mentions(_ALL, task) and not mentions(_ALL, sentence)
+    differs = bool(reported) and (is_short_of_all or not wanted <= reported)
+    # "Chapter 1" is only one of "chapters 1 and 2".
+    parts = {*_DIGITS.findall(task)}
+    named = parts.intersection(_DIGITS.findall(sentence))
+    lacks_part = bool(named) and named != parts
+    return differs or lacks_part or mentions(r"so far|\d+(?= ?%)", sentence)
+
+
+def _quantities(text: str) -> set[str]:
+    return {word.lower() for word in _QUANTITY.findall(text)}
+
+
+def _names(phrase: str, task: str) -> bool:
+    """Whether a phrase has only a task's words, including its verb or its object."""
+    words = stems(phrase)
+    return words <= stems(task) and bool(words & main_stems(task))
+
+
+def main_stems(task: str) -> set[str]:
+    """Return the stems of a task's verb and object."""
+    return stems(_PREPOSITION.split(task)[0])
+
+
+def stems(text: str) -> set[str]:
+    """Return the stems by which a report is compared with a task."""
+    # Otherwise "cost" and "costs" differ, as a final t counts as a German ending.
+    return {word.removesuffix("t") for word in keywords(text)}

@@ -1,0 +1,98 @@
+"""Recognise tasks and decisions that are written in the present tense, or tersely."""
+
+import re
+
+from bot.domain.group.owners import means_everyone
+from bot.domain.minutes.notes import signals, vocabulary
+from bot.domain.minutes.notes.people import NameRecogniser, starts_with_verb
+from bot.domain.minutes.notes.phrases import any_of
+from bot.domain.minutes.notes.vocabulary import mentions
+
+_ADVERBS = r"(?:(?:also|now|then|therefore|first|instead|just|all|still|myself) )*"
+_REQUEST = ", (?:(?:could|can) you|please)"
+_BE = r"(?:['\u2019][sm]| is| am| are)"
+_WILL = (
+    rf"['\u2019]ll|{_BE} going to|{_REQUEST}| said s?he(?:['\u2019]d| would)"
+    rf"| {_ADVERBS}(?:will|must|ha(?:s|ve) to|is \w+ed to|undertook to)"
+)
+_TASK = re.compile(
+    r"(?:^|(?<=[:,;] )|(?<= so )|(?<= and ))"
+    r"(?P<owner>[A-ZÀ-Þ]\w*(?: (?:and )?[A-ZÀ-Þ]\w*)?|^\w+)"
+    rf"(?:(?P<future>{_WILL})"
+    rf"|(?P<noun> [-=]?>| →|{_BE} (?:responsible for|in charge of)| undertook)"
+    rf"|(?P<continuous>{_BE})"
+    r"|(?P<label>:| [-\u2013]))?"
+    rf" {_ADVERBS}(?=(?P<task>[a-z]\S* .+))"
+)
+_CONTINUOUS = r"^(?!(?:hav|hop|try|leav|wait|work|look|miss|see|think)ing)\w{3,}ing"
+_NO_VERB = any_of(rf"""{"|".join(sorted(vocabulary.FILLERS))}, {signals.PAST},
+    (?!bring)\w+ing, \w+[^p]ly, {vocabulary.RESERVATION}, {vocabulary.HEDGE}, not, no,
+    never, already, as, too, ourselves, should, must""")
+_ONLY_FORETELLS = f"^(?:{vocabulary.NOT_A_TASK}|{vocabulary.HEDGE}|say|admit)"
+_IS_STATEMENT = f"is|are|was|were|ha(?:s|ve)|{signals.PAST}"
+# The sentence says who carries on with something, which is no new task.
+_REFERS_BACK = r"^\w+ (?:on |with )?(?:it|this|that|them|so|you)(?! week| month)"
+_THIRD_PERSON = re.compile(r"(?<=[^aeiou])ies$|(?:(?<=[cs]h)|(?<=ss)|(?<=[ox]))es$|s$")
+_WE = re.compile(
+    rf"(?:^|(?:[:,;]| so| and|^And|^So|debate|discussion) )[Ww]e {_ADVERBS}(?=(.+))"
+)
+_DECIDES = any_of(r"""we(?:.re| are) (?:not )?going (?:to|with|for|ahead),
+    we(?: will|.ll| won.t)(?! see| hear| know), ^(?:going|went) (?:with|for),
+    from now on, unanimous(?:ly)?, out of scope, (?:the|a|our) (?:\w+ )?decision,
+    we (?:\w+ ){0,5}(?:agree|decide|chose|opted|voted|established|concluded|picked),
+    landed [io]n, settled(?! up), ^agreed, group (?:approves|decides|agrees),
+    it is (?:agreed|approved|accepted|validated), approved that,
+    (?:this|that) (?:is|was) (?:\w+ )?(?:agreed|decided), also agreed,
+    (?:is|are) fixed, fixed(?=:), set at, ^(?:the \w+(?: \w+)?|it) will (?:be|have)""")
+
+
+def find_task(sentence: str, people: NameRecogniser) -> str:
+    """Reword "Anna books the room" as "Anna will book the room"; else return ""."""
+    for match in _TASK.finditer(sentence):
+        is_author = match["owner"].lower() in {"i", "me"}
+        name = match["owner"]
+        owner = people.author if is_author else name[0].upper() + name[1:]
+        task = _task_in(match, is_plural=is_author or " and " in owner)
+        if not task or mentions(_REFERS_BACK, task):
+            continue
+        is_initial = not (name[1:] or is_author) and match["label"]
+        if is_initial or (name in {"He", "She"} and match["future"]):
+            return task
+        if people.are_members(owner) and not means_everyone(owner):
+            return f"{owner} will {task.partition('?')[0]}"
+    return ""
+
+
+def is_request(sentence: str) -> bool:
+    """Whether a question is like "Anna, could you book the room?"."""
+    return bool(re.search(_REQUEST, sentence))
+
+
+def _task_in(match: re.Match[str], *, is_plural: bool) -> str:
+    task = match["task"]
+    if match["noun"] or (match["future"] and not mentions(_ONLY_FORETELLS, task)):
+        return task
+    if match["continuous"]:
+        return task if mentions(_CONTINUOUS, task) else ""
+    if not _is_doing(task):
+        return ""
+    if match["label"]:
+        is_task = starts_with_verb(task) or not mentions(_IS_STATEMENT, task)
+        return task if is_task else ""
+    verb, _, rest = task.partition(" ")
+    if is_plural == verb.endswith("s"):
+        return ""
+    base = _THIRD_PERSON.sub(lambda ending: "y" if ending[0] == "ies" else "", verb)
+    return f"{base} {rest}"
+
+
+def may_decide(sentence: str) -> bool:
+    """Whether a sentence is like "We use Teams" or "From now on, we meet online"."""
+    if sentence.endswith("?") or mentions(vocabulary.HEDGE, sentence):
+        return False
+    return mentions(_DECIDES, sentence) or any(map(_is_doing, _WE.findall(sentence)))
+
+
+def _is_doing(predicate: str) -> bool:
+    """Whether some words begin with a verb of action in the present tense."""
+    return not mentions(f"^(?:{signals.NO_WORK}|{_NO_VERB})", predicate)

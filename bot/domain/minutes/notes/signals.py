@@ -1,0 +1,53 @@
+"""The kinds of word that show what a sentence in free notes does, on any subject."""
+
+from calendar import month_abbr
+
+from bot.domain.minutes.notes import vocabulary
+from bot.domain.minutes.notes.phrases import any_of
+from bot.domain.minutes.notes.vocabulary import mentions
+
+PAST = any_of(rf"""(?!\w*[^r]eed\b){vocabulary.PARTICIPLE}, did, got, gave, given, went,
+    gone, came, met, spoke, spoken, held, won, built, took, taken, ran, drew, drawn,
+    brought, told, began, begun, saw, shown, sold, chose, kept, left, lost, said,
+    had(?= an? | the ), (?:ha[sd]|have|is|are|was|were) (?:\w+ )?(?:put|set|run|had)""")
+_THINKS = any_of("""think, feel, believe, know, see, doubt, fear, hope, expect, like,
+    love, prefer, want, need, reckon, guess, suppose, assume, wonder, understand,
+    remember, suspect, consider, agree, disagree, hear""")
+_SAYS = any_of("""say, tell, report, explain, describe, present, show, mention, note,
+    notice, observe, propose, suggest, recommend, confirm, inform, announce, add, point,
+    stress, underline, warn, remind, insist, argue, complain, blame, admit, comment,
+    answer, thank, welcome, greet, apologi[sz]e, discuss, talk""")
+_STANDS = any_of("""seem, remain, lack, miss, owe, join, leave, attend, arrive, come,
+    live, work, wait""")
+# In the present tense, any other verb may be a task or a decision.
+NO_WORK = any_of(rf"""am, is, are, was, were, be, ha(?:s|ve|d), do(?:es)? not, \w+n.t,
+    can(?:not)?, could, would, may, might, (?:{_THINKS}|{_SAYS}|{_STANDS})(?:e?s)?,
+    worr(?:y|ies), looks? forward, finds? (?:it|this|that),
+    asks? (?:if|whether|who|what|why|how|when|where),
+    (?:open|close|begin|start|end)s? (?:with|the meeting|the call)""")
+CALLED_OFF = any_of(rf"""{vocabulary.CANCELLED}, scrapp?(?:ed)?, shelved, called off,
+    we (?:\w+ ){{0,3}}(?:drop|cancel|stop|strike|skip|abandon|forget),
+    we let (?:\w+ )?(?:go|fall), falls? away, (?:give|gave|given|giving) (?:\w+ )?up,
+    no (?:need|point|sense), not (?:\w+ ){{1,4}}any ?(?:more|further),
+    not \w+ed further, will not (?:now )?be (?:done|pursued)""")
+HANDOVER = any_of(r"""(?:tak\w+|took|hand\w*) (?:\w+ ){0,3}?over, reassigned,
+    instead of (?:me|him|her), continues? with (?:it|this), pick\w* (?:it|this) up,
+    (?:do|finish|complete|handle|take|see)(?:e?s)? (?:it|this|that)(?! is| was| as),
+    taking (?:it|this), mov\w+ (?:it |this )?from,
+    (?:pass\w*|gives|goes) (?:it |this |from \w+ )(?:on |over )?to, passes to""")
+CHANGE = any_of(rf"""{HANDOVER}, postpon\w+, delayed, pushed, slipped, extended, moved,
+    held over, new (?:date|deadline|time), needs? (?:until|till), more time,
+    try again""")
+DAY = rf"\d\d?(?:th|[./] ?\d+|(?: of)? (?:{'|'.join(month_abbr[1:]).lower()})\w*)"
+_IN_DOUBT = (
+    rf"{vocabulary.RESERVATION}|{vocabulary.HEDGE}|not|\w+n['\u2019]t"
+    "|no(?! (?:comment|change|amend|longer))"
+    "|nor|nobody|none|never|nothing|be|when|once|until|whether|should|would|could"
+    "|will|must|in part|half|some|first(?= )|almost|nearly|asked(?! the)|hopes?|thinks?"
+    f"|gets?|wants?|needs?|{vocabulary.DEADLINE}"
+)
+
+
+def is_doubtful(sentence: str) -> bool:
+    """Whether a sentence is a question, or has a negation, condition or reservation."""
+    return "?" in sentence or mentions(_IN_DOUBT, sentence)

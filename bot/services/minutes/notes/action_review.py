@@ -1,0 +1,233 @@
+"""Apply what notes report about the open actions, and ask where that is unclear."""
+
+from collections.abc import Callable, Collection, Iterator, Sequence
+from dataclasses import replace
+from datetime import date
+from itertools import islice
+
+from bot.domain.actions import ActionStatus
+from bot.domain.actions.models import FINISHED
+from bot.domain.meetings import Meeting
+from bot.domain.minutes import outcomes, questions
+from bot.domain.minutes.candidates import candidates_of
+from bot.domain.minutes.comment_cells import with_hints
+from bot.domain.minutes.completion import Progress
+from bot.domain.minutes.corrections import action_values
+from bot.domain.minutes.drafts import NotesDraft, NotesItem
+from bot.domain.minutes.history import History
+from bot.domain.minutes.imports import NotesItemKind
+from bot.domain.minutes.notes.duplicates import keywords
+from bot.domain.minutes.notes.prose import reports_ongoing_work
+from bot.domain.minutes.reports import Report, find_reports, is_report
+from bot.services.group import owners
+from bot.services.group.owners import SlackNames
+from bot.services.group.unit_of_work import UserUnitOfWork
+from bot.services.minutes import statements
+from bot.services.minutes.notes import items as note_items
+from storage.actions import records as action_rows
+
+# More would not fit in a message once all are ticked.
+_MAX_TO_REVIEW = 15
+_SHARE_OF_WORDS = 0.3
+_DROPPED = {Progress.DROPPED, Progress.PROBABLY_DROPPED}
+
+
+def with_reports(
+    work: UserUnitOfWork, draft: NotesDraft, meeting: Meeting | None, names: SlackNames
+) -> NotesDraft:
+    """Return a draft with its checklist, and the cancellations and changes reported."""
+    ticked = (item for item in draft.items if item.selected and not item.is_decision)
+    stated = {n for item in ticked if not _is_mention(item) for n in item.records}
+    others = (
+        i for i in _open_actions(work, draft, meeting) if stated.isdisjoint(i.numbers)
+    )
+    actions = sorted(others, key=lambda item: item.outcome.due or date.max)
+    text = "" if draft.is_template else draft.searched_text
+    if not (actions and text):
+        return replace(draft, to_review=_checklist(actions, [], draft, ""))
+    key_of = note_items.member_keys(work, owners.index_of(work, names))
+    reports = [*find_reports(text, actions, draft.items, key_of)]
+    closing = [each for each in reports if not _has_own_item(each.action, draft)]
+    asked = _changes(work, draft, reports, key_of)
+    cancelled = _cancellations(work, draft, closing)
+    changed = {item.numbers for item in (*asked, *cancelled)}
+    kept = (_unless_reported(item, reports, changed) for item in draft.items)
+    return replace(
+        draft,
+        items=(*asked, *filter(None, kept), *cancelled),
+        to_review=_checklist(actions, closing, draft, text),
+    )
+
+
+def with_unanswered_changes(
+    work: UserUnitOfWork, draft: NotesDraft, saved: NotesDraft
+) -> NotesDraft:
+    """Ask again about the postponements and handovers that were saved unanswered."""
+    rows = [
+        item
+        for item in saved.items
+        if item.is_unanswered_change and draft.actions.isdisjoint(item.numbers)
+    ]
+    if not rows:
+        return draft
+    own, _ = _described(work, draft, rows)
+    return replace(draft, items=(*own.items, *draft.items))
+
+
+def with_finished(draft: NotesDraft) -> NotesDraft:
+    """Make an item of each action that has been ticked as done.
+
+    One that has a line in the notes is closed there, or resending them would reopen it.
+    """
+    done = [item for item in draft.unmentioned.values() if item.selected]
+    others = (item for item in draft.to_review if item not in done)
+    finished = {item.numbers for item in done}
+    linked = [
+        item
+        for item in draft.items
+        if item.selected and not item.is_decision and item.numbers in finished
+    ]
+    lines = (
+        i.with_status(ActionStatus.DONE) if i in linked else i for i in draft.items
+    )
+    with_line = {item.numbers for item in linked}
+    added = (item for item in done if item.numbers not in with_line)
+    return replace(draft, items=(*lines, *added), to_review=tuple(others))
+
+
+def _checklist(
+    actions: Sequence[NotesItem],
+    reports: Sequence[Report],
+    draft: NotesDraft,
+    text: str,
+) -> tuple[NotesItem, ...]:
+    """Return the actions that were due, and any others that the text touches on."""
+    written = set[str]().union(*map(keywords, text.split("\n")))
+    reported = {
+        each.action.numbers: replace(
+            each.action,
+            report=each.text,
+            selected=each.progress is Progress.DONE,
+            is_untouched=each.progress is Progress.PROBABLY_DONE,
+        )
+        for each in reports
+    }
+
+    def is_relevant(action: NotesItem) -> bool:
+        words = keywords(action.outcome.text)
+        is_due = (action.outcome.due or date.max) <= draft.held_on
+        is_touched = len(words & written) > len(words) * _SHARE_OF_WORDS
+        return is_due or is_touched or action.numbers in reported
+
+    listed = (reported.get(each.numbers, each) for each in filter(is_relevant, actions))
+    return tuple(islice(listed, _MAX_TO_REVIEW))
+
+
+def _cancellations(
+    work: UserUnitOfWork, draft: NotesDraft, reports: Sequence[Report]
+) -> tuple[NotesItem, ...]:
+    """Return an item that cancels each action that is no longer needed."""
+    dropped = [each for each in reports if each.progress in _DROPPED]
+    if not dropped:
+        return ()
+    rows = [replace(each.action, is_cancelled=True, selected=True) for each in dropped]
+    own, _ = _described(work, draft, rows)
+    return tuple(
+        replace(
+            item,
+            report=report.text,
+            selected=report.progress is Progress.DROPPED,
+            is_untouched=report.progress is Progress.PROBABLY_DROPPED,
+        )
+        for item, report in zip(own.items, dropped, strict=True)
+    )
+
+
+def _changes(
+    work: UserUnitOfWork,
+    draft: NotesDraft,
+    reports: Sequence[Report],
+    key_of: Callable[[str], str],
+) -> list[NotesItem]:
+    """Return a question about each report that names another date or owner."""
+    rows = [
+        replace(each.action, comment=each.text, is_done=False, selected=True)
+        for each in reports
+        if each.progress is Progress.OPEN
+    ]
+    if not rows:
+        return []
+    own, history = _described(work, draft, rows)
+    hinted = (with_hints(item, history, key_of) for item in own.items)
+    asked = (questions.with_questions(item, {}) for item in hinted)
+    return [item for item in asked if item.is_asked]
+
+
+def _unless_reported(
+    item: NotesItem, reports: Sequence[Report], changed: Collection[tuple[int, ...]]
+) -> NotesItem | None:
+    """Drop an item that is only a report; untick it if a resend would tick it."""
+    own = [each.action.numbers for each in reports if item in each.items]
+    is_change = any(numbers in changed for numbers in own)
+    if item.is_decision:
+        return _unticked(item) if is_change and not item.selected else item
+    is_stated = item.numbers or item.row or item.is_cancelled
+    if is_stated or not (is_change or (own and is_report(item))):
+        return item
+    is_remark = item.is_review or reports_ongoing_work(item.text) or not item.owners
+    return (
+        None if item.is_done or (is_remark and not item.selected) else _unticked(item)
+    )
+
+
+def _unticked(item: NotesItem) -> NotesItem:
+    return replace(item, selected=False, choices={}, questions=(), is_untouched=False)
+
+
+def _has_own_item(action: NotesItem, draft: NotesDraft) -> bool:
+    """Whether an action has an item, which may be unticked on purpose."""
+    own = (item for item in draft.items if not (item.is_decision or _is_mention(item)))
+    return any(number in action.numbers for item in own for number in item.records)
+
+
+def _is_mention(item: NotesItem) -> bool:
+    """Whether a line such as "Room booked" is linked to an action, with no status."""
+    has_status = item.is_open or item.is_carried_forward or item.is_done or item.row
+    return item.is_review and item.selected and item.is_unchanged and not has_status
+
+
+def _described(
+    work: UserUnitOfWork, draft: NotesDraft, rows: Sequence[NotesItem]
+) -> tuple[NotesDraft, History]:
+    """Return a draft of only these rows with their outcomes, and their history."""
+    own = NotesDraft(
+        token="", meeting=draft.meeting, held_on=draft.held_on, items=tuple(rows)
+    )
+    history = note_items.history_of(work, own, is_whole=False)
+    return outcomes.describe(own, history), history
+
+
+def _open_actions(
+    work: UserUnitOfWork, draft: NotesDraft, meeting: Meeting | None
+) -> Iterator[NotesItem]:
+    """Yield an unticked item that would close each earlier action."""
+    statuses = [status for status in ActionStatus if status not in FINISHED]
+    stored = action_rows.all_actions(work.session, work.sig.id, status=statuses)
+    numbers = [action.number for action in stored]
+    if not numbers:
+        return
+    history = statements.load_history(work, meeting, draft.held_on, actions=numbers)
+    for candidate in candidates_of(history):
+        values = action_values(candidate.copies)
+        is_own = meeting and candidate.is_own
+        is_earlier = candidate.starts_at <= history.blank.at and not is_own
+        if is_earlier and not candidate.is_continued:
+            yield NotesItem(
+                kind=NotesItemKind.DONE,
+                text="",
+                selected=False,
+                numbers=candidate.numbers,
+                is_done=True,
+                is_copy=len(candidate.numbers) > 1,
+                result=values,
+            )
