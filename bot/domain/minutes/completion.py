@@ -53,9 +53,13 @@ _UNFINISHED = any_of(rf"""{signals.CHANGE}, {vocabulary.OPEN}(?<!new), rest, mis
 # In a later sentence, these are more often about the result: "It is still cheap".
 _SETBACK = any_of(rf"""but, however, except, apart from, still, yet, lacks?, nearly,
     almost, late, behind, started, beg[au]n, busy, stuck, underway, barely, slow(?:ly)?,
-    forgot(?:ten)?, sorry, tried, next (?:week|month),
+    forgot(?:ten)?, sorry, tried, supposed to, keeps \w+ing, next (?:week|month),
     (?:could|did|has|have) ?n[o\u2019']t,
     \w+ (?:of|from) (?:the )?(?!{signals.DAY})(?:\d\d?|three|four|five|six|ten)""")
+_TALK = re.compile(
+    r"(?i)\b(?:discussed|mentioned|proposed|suggested|offered|said|told|noted|explained"
+    r"|wanted|liked|thought|reminded|raised|talked about|went through)\b"
+)
 _GOES_ON = f"{signals.CHANGE}|still|yet"
 _WORD = re.compile(r"\w+")
 
@@ -130,7 +134,8 @@ def _extent_of(report: str, task: str, *, is_listed: bool) -> Progress:
     is_plain = has_result and is_named and not signals.is_doubtful(report)
     if is_listed and is_plain and not _has_steps(task):
         return Progress.DONE
-    return Progress.PROBABLY_DONE
+    is_only_talk = not mentions(_OUTCOME, _TALK.sub("", status))
+    return Progress.UNCLEAR if is_only_talk else Progress.PROBABLY_DONE
 
 
 def _drops(sentence: str, task: str) -> bool:

@@ -34,12 +34,14 @@ _MAX_LINES = 300
 _MAX_SENTENCES = 4
 _FEW_WORDS = 3
 _PRONOUN = "it|him|her|myself"
-# One of a task's main words is enough; any other word needs its owner beside it.
+# Points of evidence. Any other word, the owner and a place in a review give one each.
 _MAIN_WORD = 2
-_OWNER = 1
 _CHANGE = 2
-_ENOUGH = 2
 _TOPIC = 2
+_ENOUGH = 2
+# With less than this, a sentence may well be about something else.
+_CONVINCING = 3
+_PROBABLE = {Progress.PROBABLY_DONE, Progress.PROBABLY_DROPPED}
 _TOPIC_END = re.compile(r"[:,] | ->? ")
 # Dates and numbers say nothing about the subject, and "not" has the stem of "note".
 _NO_SUBJECT = re.compile(
@@ -115,7 +117,8 @@ def find_reports(
         progress = progress_of(words, action.outcome.text, is_listed=bool(read))
         # A report on a task for all clusters may be about only one of them.
         is_shared = action.is_copy and progress is not Progress.OPEN
-        if is_shared or starts.count(first) > 1:
+        is_weak = progress in _PROBABLE and _evidence(action, own) < _CONVINCING
+        if is_shared or is_weak or starts.count(first) > 1:
             progress = Progress.UNCLEAR
         yield Report(action=action, text=words, progress=progress, items=read)
 
@@ -225,21 +228,33 @@ def _assign(
 def _scores(
     action: NotesItem, passages: Sequence[_Passage]
 ) -> Iterator[tuple[int, _Passage]]:
-    task = action.outcome.text
-    words = stems(task)
-    verb = stems(task.partition(" ")[0]) if starts_with_verb(task) else set()
-    main = main_stems(task) - verb
+    """Yield the passages that may be about an action, each with its rank."""
+    words = stems(action.outcome.text)
     for passage in passages:
-        first = passage[0]
-        shared = first.words & words
-        # "The translation" names a task to translate, but "Anna sent" names nothing.
-        if not (
-            shared - verb or any(mentions(rf"the {v}\w+n", first.text) for v in verb)
-        ):
+        if words.isdisjoint(passage[0].words):
             continue
-        score = sum(_MAIN_WORD if word in main else 1 for word in shared)
-        score += _OWNER * any(first.people.intersection(action.outcome.owners))
-        score += any(item.is_review for item in first.items)
-        score += _CHANGE * any(each.is_change for each in passage[:2])
-        if score >= _ENOUGH:
-            yield score + _TOPIC * bool(first.topic & shared - verb), passage
+        evidence = _evidence(action, passage)
+        if evidence >= _ENOUGH:
+            is_topic = passage[0].topic & words - _verb_of(action)
+            yield evidence + _TOPIC * bool(is_topic), passage
+
+
+def _evidence(action: NotesItem, passage: _Passage) -> int:
+    """Return how strongly a passage points to an action."""
+    first = passage[0]
+    verb = _verb_of(action)
+    shared = first.words & stems(action.outcome.text)
+    # "The translation" names a task to translate, but "Anna sent" names nothing.
+    has_noun = any(mentions(rf"the {stem}\w+n", first.text) for stem in verb & shared)
+    if not (shared - verb or has_noun):
+        return 0
+    main = main_stems(action.outcome.text) - verb
+    evidence = sum(_MAIN_WORD if word in main else 1 for word in shared)
+    evidence += not first.people.isdisjoint(action.outcome.owners)
+    evidence += any(item.is_review for item in first.items)
+    return evidence + _CHANGE * any(each.is_change for each in passage[:2])
+
+
+def _verb_of(action: NotesItem) -> set[str]:
+    task = action.outcome.text
+    return stems(task.partition(" ")[0]) if starts_with_verb(task) else set()

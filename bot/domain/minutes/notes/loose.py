@@ -12,12 +12,13 @@ _ADVERBS = r"(?:(?:also|now|then|therefore|first|instead|just|all|still|myself) 
 _REQUEST = ", (?:(?:could|can) you|please)"
 _BE = r"(?:['\u2019][sm]| is| am| are)"
 _WILL = (
-    rf"['\u2019]ll|{_BE} going to|{_REQUEST}| said s?he(?:['\u2019]d| would)"
+    rf"['\u2019]ll|{_BE} {_ADVERBS}going to|{_REQUEST}"
+    r"| said s?he(?:['\u2019]d| would)"
     rf"| {_ADVERBS}(?:will|must|ha(?:s|ve) to|is \w+ed to|undertook to)"
 )
 _TASK = re.compile(
-    r"(?:^|(?<=[:,;] )|(?<= so )|(?<= and ))"
-    r"(?P<owner>[A-ZÀ-Þ]\w*(?: (?:and )?[A-ZÀ-Þ]\w*)?|^\w+)"
+    r"(?:^|(?<=[:,;] )|(?<= so )|(?<= and )|(?<= which ))"
+    r"(?P<owner>[A-ZÀ-Þ]\w*(?: (?:and )?[A-ZÀ-Þ]\w*)?|\w+)"
     rf"(?:(?P<future>{_WILL})"
     rf"|(?P<noun> [-=]?>| →|{_BE} (?:responsible for|in charge of)| undertook)"
     rf"|(?P<continuous>{_BE})"
@@ -39,7 +40,8 @@ _WE = re.compile(
 _DECIDES = any_of(r"""we(?:.re| are) (?:not )?going (?:to|with|for|ahead),
     we(?: will|.ll| won.t)(?! see| hear| know), ^(?:going|went) (?:with|for),
     from now on, unanimous(?:ly)?, out of scope, (?:the|a|our) (?:\w+ )?decision,
-    we (?:\w+ ){0,5}(?:agree|decide|chose|opted|voted|established|concluded|picked),
+    we (?:\w+ ){0,5}(?:agree|decide|chosen?|opted|voted|established|concluded),
+    we (?:\w+ ){0,2}(?:picked|validated|fixed|went (?:for|with)), ^conclusion(?=:),
     landed [io]n, settled(?! up), ^agreed, group (?:approves|decides|agrees),
     it is (?:agreed|approved|accepted|validated), approved that,
     (?:this|that) (?:is|was) (?:\w+ )?(?:agreed|decided), also agreed,
@@ -49,18 +51,25 @@ _DECIDES = any_of(r"""we(?:.re| are) (?:not )?going (?:to|with|for|ahead),
 def find_task(sentence: str, people: NameRecogniser) -> str:
     """Reword "Anna books the room" as "Anna will book the room"; else return ""."""
     for match in _TASK.finditer(sentence):
-        is_author = match["owner"].lower() in {"i", "me"}
-        name = match["owner"]
-        owner = people.author if is_author else name[0].upper() + name[1:]
-        task = _task_in(match, is_plural=is_author or " and " in owner)
+        name = match["owner"].title() if match["owner"].islower() else match["owner"]
+        is_author = name in {"I", "Me"}
+        task = _task_in(match, is_plural=is_author or " and " in name)
         if not task or mentions(_REFERS_BACK, task):
             continue
-        is_initial = not (name[1:] or is_author) and match["label"]
-        if is_initial or (name in {"He", "She"} and match["future"]):
-            return task
+        owner = people.author if is_author else name
         if people.are_members(owner) and not means_everyone(owner):
             return f"{owner} will {task.partition('?')[0]}"
+        if _has_unnamed_owner(match):
+            return task
     return ""
+
+
+def _has_unnamed_owner(match: re.Match[str]) -> bool:
+    """Whether a task is like "She will call" or "P: call"."""
+    if match["owner"].lower() in {"he", "she"}:
+        return bool(match["future"])
+    is_initial = re.fullmatch("[A-HJ-Z]", match["owner"])
+    return bool(is_initial) and starts_with_verb(match["task"])
 
 
 def is_request(sentence: str) -> bool:
@@ -70,8 +79,8 @@ def is_request(sentence: str) -> bool:
 
 def _task_in(match: re.Match[str], *, is_plural: bool) -> str:
     task = match["task"]
-    if match["noun"] or (match["future"] and not mentions(_ONLY_FORETELLS, task)):
-        return task
+    if match["noun"] or match["future"]:
+        return "" if mentions(_ONLY_FORETELLS, task) else task
     if match["continuous"]:
         return task if mentions(_CONTINUOUS, task) else ""
     if not _is_doing(task):

@@ -47,7 +47,8 @@ _ASSIGNS = re.compile(
 _AFTER_TOPIC = re.compile(r"^|[:;,] (?:so |and )?| (?:[-\u2013\u2014→]|[-=]+>) ")
 _NOT_FIRM = f"{vocabulary.HEDGE}|if|unless|whether"
 NEXT_DATE = (
-    r"meet (?:again|next|on)|reconvene|(?:^|(?<=: ))(?:the )?next (?:meeting|mtg)"
+    r"(?<!before we )meet (?:again|next|on)|reconvene"
+    r"|(?:^|(?<=: ))(?:the )?next (?:meeting|mtg|call)"
 )
 _ABOUT_THE_GROUP = f"^(?:the )?(?:group|team|we)|{NEXT_DATE}"
 _RESCHEDULED = r"(?:mov|cancel|postpon|skip|resched)\w*"

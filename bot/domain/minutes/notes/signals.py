@@ -16,7 +16,7 @@ _THINKS = any_of("""think, feel, believe, know, see, doubt, fear, hope, expect, 
 _SAYS = any_of("""say, tell, report, explain, describe, present, show, mention, note,
     notice, observe, propose, suggest, recommend, confirm, inform, announce, add, point,
     stress, underline, warn, remind, insist, argue, complain, blame, admit, comment,
-    answer, thank, welcome, greet, apologi[sz]e, discuss, talk""")
+    answer, thank, welcome, greet, apologi[sz]e, discuss, talk, remark, count""")
 _STANDS = any_of("""seem, remain, lack, miss, owe, join, leave, attend, arrive, come,
     live, work, wait""")
 # In the present tense, any other verb may be a task or a decision.
@@ -24,17 +24,19 @@ NO_WORK = any_of(rf"""am, is, are, was, were, be, ha(?:s|ve|d), do(?:es)? not, \
     can(?:not)?, could, would, may, might, (?:{_THINKS}|{_SAYS}|{_STANDS})(?:e?s)?,
     worr(?:y|ies), looks? forward, finds? (?:it|this|that),
     asks? (?:if|whether|who|what|why|how|when|where),
-    (?:open|close|begin|start|end)s? (?:with|the meeting|the call)""")
+    (?:open|close|begin|start|end|finish)s? (?:with|at|the meeting|the call)""")
 CALLED_OFF = any_of(rf"""{vocabulary.CANCELLED}, scrapp?(?:ed)?, shelved, called off,
+    binn(?:ed|ing), killed, not (?:\w+ ){{0,2}}pursu\w+,
     we (?:\w+ ){{0,3}}(?:drop|cancel|stop|strike|skip|abandon|forget),
     we let (?:\w+ )?(?:go|fall), falls? away, (?:give|gave|given|giving) (?:\w+ )?up,
     no (?:need|point|sense), not (?:\w+ ){{1,4}}any ?(?:more|further),
-    not \w+ed further, will not (?:now )?be (?:done|pursued)""")
+    not \w+ed further, will not be done""")
 HANDOVER = any_of(r"""(?:tak\w+|took|hand\w*) (?:\w+ ){0,3}?over, reassigned,
     instead of (?:me|him|her), continues? with (?:it|this), pick\w* (?:it|this) up,
     (?:do|finish|complete|handle|take|see)(?:e?s)? (?:it|this|that)(?! is| was| as),
     taking (?:it|this), mov\w+ (?:it |this )?from,
-    (?:pass\w*|gives|goes) (?:it |this |from \w+ )(?:on |over )?to, passes to""")
+    (?:pass\w*|gives|goes) (?:it |this |from \w+ )(?:on |over )?to,
+    (?:passes|^goes|handed) to""")
 CHANGE = any_of(rf"""{HANDOVER}, postpon\w+, delayed, pushed, slipped, extended, moved,
     held over, new (?:date|deadline|time), needs? (?:until|till), more time,
     try again""")
