@@ -596,10 +596,12 @@ def _time_slots(
 
 
 def _proposed_times(english: str, context: Context | None) -> str:
-    """Return a poll's options, if there are several days and each has its time."""
+    """Return a poll's options, if it has a choice of days or a time for each."""
     time = slots.find_time(english)
-    if time and (listed := _DAYS_OF_ONE_MONTH.search(english)):
+    if listed := _DAYS_OF_ONE_MONTH.search(english):
         numbers = re.findall(r"\d+", listed[1])
+        if not time and " or " in listed[1]:  # "between 3 and 7 May" is a period
+            return "; ".join(_day([f"{each} {listed[2]}"], context) for each in numbers)
         english = " ".join(f"{number} {listed[2]} at {time}" for number in numbers)
     days = slots.find_dates(english)
     ends = [*(day.start() for day in days[1:]), len(english)]

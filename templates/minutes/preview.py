@@ -336,7 +336,8 @@ def _status_warnings(draft: NotesDraft) -> Iterator[str]:
     closed = [
         f"{preview_items.action_refs(item.numbers)} ({preview_items.closure(item)})"
         for item in draft.items
-        if item.kind is NotesItemKind.CLOSED and item.numbers and not item.is_done
+        if item.kind is NotesItemKind.CLOSED and item.numbers
+        if not (item.is_done or item.is_mention)
     ]
     if closed and not draft.is_by_hand:
         listed = truncate(series(closed), _MAX_NAMES)

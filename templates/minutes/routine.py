@@ -8,7 +8,11 @@ from slack_sdk.models.blocks import ActionsBlock, CheckboxesElement, Option
 from bot.domain.meetings import Meeting
 from bot.domain.minutes.drafts import NotesDraft, NotesItem, NotesPreview
 from bot.domain.minutes.notes.markup import strip_markup
-from bot.domain.minutes.notes.prose import find_meeting_change, find_new_time
+from bot.domain.minutes.notes.prose import (
+    find_meeting_change,
+    find_new_time,
+    skips_other_month,
+)
 from bot.domain.scheduling.typed_details import read_details
 from templates.common.messages import Content, button, row
 from templates.common.options import option
@@ -59,7 +63,10 @@ def next_meeting(view: NotesPreview) -> Iterator[Content]:
     day = long_date(meeting.starts_local.date())
     lead = f"*Next meeting:* {meeting.ref} on {day}."
     change = find_meeting_change(view.draft.text)
-    if change and not (view.skips_meeting or _is_as_noted(meeting, view.draft)):
+    is_settled = view.skips_meeting or skips_other_month(
+        change, meeting.starts_local.date()
+    )
+    if change and not (is_settled or _is_as_noted(meeting, view.draft)):
         lead = (
             f":grey_question: *Is {meeting.ref} on {day} the next meeting?*\n"
             f"You wrote “{truncate(mrkdwn(strip_markup(change)), _MAX_QUOTE)}”"

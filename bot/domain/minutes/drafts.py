@@ -152,6 +152,12 @@ class NotesItem:
         return bool(self.comment and self.questions) and not self.entry
 
     @property
+    def is_mention(self) -> bool:
+        """Whether it is a line in a review, such as "Room booked", with no status."""
+        has_status = self.is_open or self.is_carried_forward or self.is_done or self.row
+        return self.is_review and not has_status
+
+    @property
     def is_declined(self) -> bool:
         """Whether it is a new entry of a template that the user has left out."""
         return bool(self.entry) and not (self.selected or self.is_asked or self.numbers)

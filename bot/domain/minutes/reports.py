@@ -41,12 +41,13 @@ _TOPIC = 2
 _ENOUGH = 2
 # With less than this, a sentence may well be about something else.
 _CONVINCING = 3
+_FOR_ALL = {Progress.OPEN, Progress.PROBABLY_DROPPED}
 _PROBABLE = {Progress.PROBABLY_DONE, Progress.PROBABLY_DROPPED}
 _TOPIC_END = re.compile(r"[:,] | ->? ")
 # Dates and numbers say nothing about the subject, and "not" has the stem of "note".
 _NO_SUBJECT = re.compile(
     rf"(?i)\b(?:{'|'.join(month_name[1:])}|next meeting"
-    r"|\w|not|all|new|\d+|one|two|three|four|five|six)\b"
+    r"|\w|not|all|new|until|till|before|after|\d+|one|two|three|four|five|six)\b"
 )
 _NAME = re.compile(r"\b(?:[A-ZÀ-Þ]\w*|m[ey])\b")
 _FINITE_VERB = rf"(?:{signals.PAST}|is|are|was|were|ha(?:s|ve|d))"
@@ -116,7 +117,7 @@ def find_reports(
         read = tuple(item for each in own for item in each.items)
         progress = progress_of(words, action.outcome.text, is_listed=bool(read))
         # A report on a task for all clusters may be about only one of them.
-        is_shared = action.is_copy and progress is not Progress.OPEN
+        is_shared = action.is_copy and progress not in _FOR_ALL
         is_weak = progress in _PROBABLE and _evidence(action, own) < _CONVINCING
         if is_shared or is_weak or starts.count(first) > 1:
             progress = Progress.UNCLEAR

@@ -138,6 +138,8 @@ def with_typed_times(draft: PollDraft, text: str, *, today: date) -> PollDraft |
         day_and_time(part.strip(), today=today, near=today, zone=draft.zone)
         for part in (first, *others)
     ]
+    if not any("time" in option for option in options) and "time_1" in draft.values:
+        options = [{**each, "time": str(draft.values["time_1"])} for each in options]
     is_complete = all({"day", "time"} <= option.keys() for option in options)
     if not (is_complete and MIN_SLOTS <= len(options) <= MAX_SLOTS):
         return None

@@ -522,7 +522,8 @@ def assign_to_self(work: UserUnitOfWork, *, number: int) -> ActionResult:
     if view.owner and view.action.owner != own_key:
         raise InvalidTransitionError(
             f"{view.action.ref} has already been assigned to "
-            f"{action_common.owner_label(view)}."
+            f"{action_common.owner_label(view)}. Its owner or the chair can pass it "
+            f"on with /action assign {view.action.ref}."
         )
     return _assign_to(work, view, own_key)
 

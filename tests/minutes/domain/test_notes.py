@@ -343,6 +343,8 @@ def test_timed_minutes_are_not_transcript_or_report(start):
     [
         (f"Call on 12 January 2027\n{PRESENT}We talked about the survey.", True),
         ("Next steps\nAnna to send the slides", True),
+        ("Notes 4 March\nPilot runs well.\nJo orders the signs by 25 March.", True),
+        ("We decided on a call for pilots.\nIt brought us ten offers.", False),
         ("", False),
         ("Telecare pilot\nWe ran it in 2025.\nNext steps\n- Scale it up", False),
         ("Policy paper\n\nRecommendations\n- Member States should fund pilots", False),

@@ -271,6 +271,7 @@ def test_date_and_owner_of_unfinished_work_are_offered_in_any_words(group):
         "The page isn't ready, Piet asked the agency last Friday.": None,
         "Page: no progress. Anna does it instead.": (None, 1),
         "The page is late. Piet gives it to me.": (None, 1),
+        "Page: I hand this to Anna.": (None, 1),
         "Piet made the page. Anna will announce it on 3 May.": None,
     }
     for text, expected in cases.items():
@@ -293,6 +294,9 @@ def test_sentence_in_the_present_tense_is_offered_unless_it_only_tells(group):
         "It is late. He'll call the printer.": ["Call the printer"],
         "P -> check the licences": ["Check the licences"],
         "Piet books a room before we meet again.": ["Book a room before we meet again"],
+        "No meeting in August, agreed.": ["No meeting in August, agreed"],
+        "Somebody should tell the carriers.": ["Tell the carriers"],
+        "We did not decide, come back in April.": [],
         "We have chosen Ghent.": ["We have chosen Ghent"],
         "We extend the call to 31 May.": ["We extend the call to 31 May"],
         "From now on, meetings are online.": ["From now on, meetings are online"],
@@ -320,3 +324,44 @@ def test_two_people_in_one_sentence_get_a_task_each(group):
     items = group.preview(2, text).draft.items
 
     assert [item.text for item in items] == ["Call the printer", "Order the lunch"]
+
+
+def test_date_in_a_report_does_not_move_an_action_that_says_until(group):
+    group.save(2, "Action: Anna to run the pilot until 31 March")
+
+    text = "Anna has two tenders, the third isn't coming yet. She needs until 19 May."
+
+    assert [item.numbers for item in group.preview(3, text).draft.items] == [(2,)]
+
+
+def test_task_for_a_later_meeting_is_due_on_its_day(group):
+    cases = {
+        "Piet will bring a flyer for the April meeting.": date(2027, 4, 12),
+        "Piet will bring a flyer for the April meeting by 3 March.": date(2027, 3, 3),
+        "Piet will write up the January meeting.": None,
+        "Piet will bring a flyer for the August meeting.": None,
+    }
+    for text, due in cases.items():
+        assert group.preview(2, text).draft.items[0].due == due, text
+
+
+def test_action_for_all_clusters_can_be_dropped(group):
+    group.save(2, "Action: All to send dock photos")
+
+    draft = group.preview(3, "Dock photos - forget about it.").draft
+
+    assert [item.is_cancelled for item in draft.overlooked.values()] == [True]
+
+
+def test_resent_report_on_a_closed_action_raises_no_warning(group):
+    text = f"{REVIEW}Zoom licence booked."
+    group.save(2, text)
+
+    assert "Still open" not in group.save(2, f"{text}\n\nIt rained.")
+
+
+def test_approval_that_the_notes_never_mention_is_not_left_out(group):
+    view = group.preview(2, "Present: Anna Tamm\n\nIt rained.")
+
+    assert view.draft.open_rows
+    assert not group.confirm(view).unanswered

@@ -53,6 +53,7 @@ def test_members_tasks_and_agreements_are_ticked(group):
         "2. Open actions\nPiet to pay the bill.": [],
         "Piet drafts the letter by 24/5.": ["Draft the letter"],
         "Piet sent an offer that expires by 24/5.": [],
+        "It is dear. Decided not to buy a van.": ["Decided not to buy a van"],
         "The white paper was approved.": ["The white paper was approved"],
         "The group agreed to keep it open until 15 May.": [
             "The group agreed to keep it open until 15 May"
@@ -306,6 +307,8 @@ def test_members_deadline_in_other_words_is_ticked_or_asked_about(group):
 def test_next_meeting_is_a_question_if_the_notes_may_change_it(group):
     cases = {
         "No meeting in March.": True,
+        "No meeting in August.": False,
+        "No meeting until August.": True,
         "The meeting on 12.03. is cancelled.": True,
         "We agreed to move the next meeting.": True,
         "The budget was postponed to the next meeting.": False,

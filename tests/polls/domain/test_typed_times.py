@@ -24,6 +24,14 @@ def test_typed_times_replace_the_suggestions_and_follow_the_deadline():
     assert draft.values["deadline_day"] == "2027-01-06"
 
 
+def test_days_without_any_time_get_the_first_suggested_one():
+    suggested = PollDraft(values={**DRAFT.values, "time_1": "11:00"})
+
+    draft = with_typed_times(suggested, "7 January; 14 January", today=TODAY)
+
+    assert [(at.day, at.hour) for at, _ in draft.times()] == [(7, 11), (14, 11)]
+
+
 @pytest.mark.parametrize("text", [";", "7 January 10:00", "7 January 10:00; 8 January"])
 def test_incomplete_times_are_not_used(text):
     assert with_typed_times(DRAFT, text, today=TODAY) is None

@@ -17,6 +17,9 @@ _MIN_KNOWN_HEADINGS = 2
 _MIN_SHARE_OF_TEXT = 0.6
 # Prose has commas too, but not the same number on most lines.
 _MIN_SHARE_OF_EVEN_ROWS = 0.75
+# In prose, many lines have no comma at all.
+_MAX_TITLE_LINES = 3
+_MAX_SHARE_OF_SUBHEADINGS = 0.3
 _SENTENCE_ENDS = (".", "!", ",", ";")
 
 
@@ -35,6 +38,9 @@ def is_clearly_a_table(text: str) -> bool:
         return False
     if max(sample.count("\t"), sample.count("|")) >= len(wide):
         return True
+    without_cells = sum(len(row) == 1 for row in rows)
+    if without_cells > max(_MAX_TITLE_LINES, len(wide) * _MAX_SHARE_OF_SUBHEADINGS):
+        return False
     _, even_rows = Counter(map(len, wide)).most_common(1)[0]
     if even_rows < len(wide) * _MIN_SHARE_OF_EVEN_ROWS:
         return False

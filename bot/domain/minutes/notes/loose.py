@@ -6,6 +6,7 @@ from bot.domain.group.owners import means_everyone
 from bot.domain.minutes.notes import signals, vocabulary
 from bot.domain.minutes.notes.people import NameRecogniser, starts_with_verb
 from bot.domain.minutes.notes.phrases import any_of
+from bot.domain.minutes.notes.prose import is_undecided
 from bot.domain.minutes.notes.vocabulary import mentions
 
 _ADVERBS = r"(?:(?:also|now|then|therefore|first|instead|just|all|still|myself) )*"
@@ -14,7 +15,7 @@ _BE = r"(?:['\u2019][sm]| is| am| are)"
 _WILL = (
     rf"['\u2019]ll|{_BE} {_ADVERBS}going to|{_REQUEST}"
     r"| said s?he(?:['\u2019]d| would)"
-    rf"| {_ADVERBS}(?:will|must|ha(?:s|ve) to|is \w+ed to|undertook to)"
+    rf"| {_ADVERBS}(?:will|must|should|ha(?:s|ve) to|is \w+ed to|undertook to)"
 )
 _TASK = re.compile(
     r"(?:^|(?<=[:,;] )|(?<= so )|(?<= and )|(?<= which ))"
@@ -45,6 +46,7 @@ _DECIDES = any_of(r"""we(?:.re| are) (?:not )?going (?:to|with|for|ahead),
     landed [io]n, settled(?! up), ^agreed, group (?:approves|decides|agrees),
     it is (?:agreed|approved|accepted|validated), approved that,
     (?:this|that) (?:is|was) (?:\w+ )?(?:agreed|decided), also agreed,
+    (?<=[,] )agreed(?=\W*$),
     (?:is|are) fixed, fixed(?=:), set at, ^(?:the \w+(?: \w+)?|it) will (?:be|have)""")
 
 
@@ -66,7 +68,7 @@ def find_task(sentence: str, people: NameRecogniser) -> str:
 
 def _has_unnamed_owner(match: re.Match[str]) -> bool:
     """Whether a task is like "She will call" or "P: call"."""
-    if match["owner"].lower() in {"he", "she"}:
+    if match["owner"].lower() in {"he", "she", "somebody", "someone"}:
         return bool(match["future"])
     is_initial = re.fullmatch("[A-HJ-Z]", match["owner"])
     return bool(is_initial) and starts_with_verb(match["task"])
@@ -97,7 +99,7 @@ def _task_in(match: re.Match[str], *, is_plural: bool) -> str:
 
 def may_decide(sentence: str) -> bool:
     """Whether a sentence is like "We use Teams" or "From now on, we meet online"."""
-    if sentence.endswith("?") or mentions(vocabulary.HEDGE, sentence):
+    if is_undecided(sentence) or mentions(vocabulary.HEDGE, sentence):
         return False
     return mentions(_DECIDES, sentence) or any(map(_is_doing, _WE.findall(sentence)))
 

@@ -15,6 +15,7 @@ from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.actions import ActionReader
 from bot.domain.minutes.notes.agenda import with_agenda_items
 from bot.domain.minutes.notes.agreements import Assembly
+from bot.domain.minutes.notes.informal import informal_score
 from bot.domain.minutes.notes.items import ItemCollector
 from bot.domain.minutes.notes.lines import NotesLine, normalise_spaces, read_lines
 from bot.domain.minutes.notes.mail import MailMessage, split_thread
@@ -114,7 +115,8 @@ def looks_like_notes(text: str) -> float:
     is_incidental = len(text) > _SHORT_TEXT and not any(
         holds for _, holds in evidence[:4]
     )
-    return min(1.0, round(score / 2 if is_incidental else score, 2))
+    score = score / 2 if is_incidental else score
+    return min(1.0, round(max(score, informal_score(text)), 2))
 
 
 def sentences_of(text: str) -> list[str]:

@@ -1,7 +1,9 @@
 """Recognise decisions and commitments in ordinary sentences."""
 
 import re
+from calendar import month_name
 from collections.abc import Iterator
+from datetime import date
 from itertools import pairwise
 
 from bot.domain.common.folding import fold_aligned
@@ -56,7 +58,8 @@ _MEETING_CHANGE = (
     rf"no (?:meeting|mtg|call)|(?:meeting|mtg)\b.{{,30}} {_RESCHEDULED}"
     rf"|{_RESCHEDULED} (?:(?!to )\S+ ){{,3}}(?:meeting|mtg)"
 )
-_AGREED_TO = r"(?:[^:.]{1,80}: )?agreed (?:not )?to \w+ \S"
+_NO_MEETING_IN = re.compile(rf"(?i)\bno \w+ in (?:{'|'.join(month_name[1:])})\b")
+_AGREED_TO = r"(?:[^:.]{1,80}: )?(?:agreed|decided) (?:not )?to \w+ \S"
 _SPEAKER = re.compile(
     r"\b([A-ZÀ-Þ]\w+(?: [A-ZÀ-Þ]\w+)?) (?:said|asked|confirmed|described|explained"
     r"|presented|proposed|reported|suggested|thanked|noted|raised|showed|mentioned"
@@ -199,7 +202,7 @@ def find_assignment(sentence: str, people: NameRecogniser) -> tuple[str, str] | 
 
 
 def begins_with_agreement(sentence: str) -> bool:
-    """Whether a sentence begins "Agreed to", perhaps after its topic."""
+    """Whether a sentence begins "Agreed to" or "Decided to", after any topic."""
     return bool(pattern(_AGREED_TO).match(fold_aligned(sentence)))
 
 
@@ -267,6 +270,14 @@ def find_meeting_change(text: str) -> str:
             )
             return next(found, line)
     return ""
+
+
+def skips_other_month(change: str, day: date) -> bool:
+    """Whether a sentence such as "No meeting in August" leaves this day as it is."""
+    month = _NO_MEETING_IN.search(change)
+    return month is not None and not vocabulary.mentions(
+        f"{day:%b}\\w*".lower(), change
+    )
 
 
 def find_speakers(text: str) -> list[str]:

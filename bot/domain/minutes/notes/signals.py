@@ -26,7 +26,7 @@ NO_WORK = any_of(rf"""am, is, are, was, were, be, ha(?:s|ve|d), do(?:es)? not, \
     asks? (?:if|whether|who|what|why|how|when|where),
     (?:open|close|begin|start|end|finish)s? (?:with|at|the meeting|the call)""")
 CALLED_OFF = any_of(rf"""{vocabulary.CANCELLED}, scrapp?(?:ed)?, shelved, called off,
-    binn(?:ed|ing), killed, not (?:\w+ ){{0,2}}pursu\w+,
+    binn(?:ed|ing), killed, forget (?:about )?it, not (?:\w+ ){{0,2}}pursu\w+,
     we (?:\w+ ){{0,3}}(?:drop|cancel|stop|strike|skip|abandon|forget),
     we let (?:\w+ )?(?:go|fall), falls? away, (?:give|gave|given|giving) (?:\w+ )?up,
     no (?:need|point|sense), not (?:\w+ ){{1,4}}any ?(?:more|further),
@@ -35,7 +35,7 @@ HANDOVER = any_of(r"""(?:tak\w+|took|hand\w*) (?:\w+ ){0,3}?over, reassigned,
     instead of (?:me|him|her), continues? with (?:it|this), pick\w* (?:it|this) up,
     (?:do|finish|complete|handle|take|see)(?:e?s)? (?:it|this|that)(?! is| was| as),
     taking (?:it|this), mov\w+ (?:it |this )?from,
-    (?:pass\w*|gives|goes) (?:it |this |from \w+ )(?:on |over )?to,
+    (?:pass\w*|gives?|goes|hands?) (?:it |this |from \w+ )(?:on |over )?to,
     (?:passes|^goes|handed) to""")
 CHANGE = any_of(rf"""{HANDOVER}, postpon\w+, delayed, pushed, slipped, extended, moved,
     held over, new (?:date|deadline|time), needs? (?:until|till), more time,

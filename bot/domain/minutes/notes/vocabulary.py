@@ -318,7 +318,7 @@ GROUP = _any("""we, they, everyone, all,
     (?:the )?(?:directors|governors|assembly|cllrs)""")
 LEFT_OPEN = _any("""(?:left|remains?|still) (?:open|unresolved|undecided),
     (?:needs?|requires?) (?:further|more) discussion, no decision, to be decided,
-    not (?:yet )?(?:been )?(?:decided|agreed)""")
+    not (?:yet )?(?:been )?(?:decided?|agreed)""")
 # Agreeing on these is not a decision for the group's register.
 PROCEDURAL = _any("""(?:approved|adopted) the (?:[a-z']+ )?(?:minutes|agenda),
     (?:last|previous) (?:meeting|time|month|year), to (?:reconvene|meet again), to

@@ -191,9 +191,8 @@ def _has_own_item(action: NotesItem, draft: NotesDraft) -> bool:
 
 
 def _is_mention(item: NotesItem) -> bool:
-    """Whether a line such as "Room booked" is linked to an action, with no status."""
-    has_status = item.is_open or item.is_carried_forward or item.is_done or item.row
-    return item.is_review and item.selected and item.is_unchanged and not has_status
+    """Whether an item is linked to an action, but says nothing about it."""
+    return item.is_mention and item.selected and item.is_unchanged
 
 
 def _described(

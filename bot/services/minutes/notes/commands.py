@@ -17,6 +17,7 @@ from bot.domain.minutes.drafts import OWN_DOWNLOAD, ImportedNotes, NotesDraft
 from bot.domain.minutes.imports import ImportedItem, NotesImport, NotesItemKind
 from bot.domain.minutes.notes.template.places import prepared_at
 from bot.domain.minutes.notes.topics import minuted_proposals
+from bot.domain.minutes.notes.vocabulary import mentions
 from bot.domain.minutes.questions import answers_of
 from bot.domain.scheduling.planning import new_meeting, start_fields
 from bot.services.group import owners
@@ -128,15 +129,22 @@ def _result(
     saved: SavedItems,
     decided: Sequence[Approval],
 ) -> ImportedNotes:
+    # Many groups never approve their minutes, so silence leaves nothing out.
+    is_raised = mentions("minutes|approved", draft.searched_text)
+    rows = [
+        row
+        for row in draft.open_rows.values()
+        if row.written or is_raised or not row.is_approval
+    ]
     return ImportedNotes(
         sig_id=work.sig.id,
         record=record,
         is_posted=published.is_posted,
         is_held_back=published.has_unanswered_edits,
         is_attendance_only=draft.is_attendance_only,
-        unanswered=sum(item.is_asked for item in draft.items) + len(draft.open_rows),
+        unanswered=sum(item.is_asked for item in draft.items) + len(rows),
         open_items=tuple(item for item in draft.items if item.is_asked),
-        open_rows=tuple(draft.open_rows.values()),
+        open_rows=tuple(rows),
         replaced_edits=len(draft.correction.lost) if draft.correction else 0,
         approvals=(*decided, *_overlooked(draft)),
         **saved.counts,

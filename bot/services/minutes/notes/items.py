@@ -4,11 +4,12 @@ import re
 from collections import ChainMap
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
+from datetime import date
 from functools import cache
 
 from bot.domain.actions import ALL_CLUSTERS
 from bot.domain.group.owners import OwnerIndex
-from bot.domain.meetings import Meeting
+from bot.domain.meetings import Meeting, MeetingStatus
 from bot.domain.minutes import conflicts, corrections, linking, outcomes
 from bot.domain.minutes.approvals import only_approves_minutes
 from bot.domain.minutes.comment_cells import with_hints
@@ -28,6 +29,8 @@ from bot.services.minutes.notes import prefilled
 from storage.actions import statements as statement_rows
 from storage.group.directory import Directory
 from storage.meetings import records as meeting_rows
+
+_FOR_MEETING = re.compile(r"\b(?:for|by|before|at|in) the (\w+) (?:meeting|call)\b")
 
 
 def history_of(
@@ -60,6 +63,8 @@ def propose(
     dropped = list(_withdrawals(decisions, history)) if draft.text else []
     withdrawn = {item.numbers for item in dropped if item.selected}
     decisions = [item for item in decisions if item.numbers not in withdrawn]
+    dated = (_with_meeting_day(work, each, draft.held_on) for each in parsed.actions)
+    parsed = replace(parsed, actions=tuple(dated))
     actions, untouched = _actions(work, draft, parsed, index, history)
     actions = [
         replace(item, selected=False)
@@ -127,6 +132,23 @@ def _without_excluded(
         replace(each, read=ImportedItem(kind=each.kind, read=each.values))
         for each in own
     ]
+
+
+def _with_meeting_day(
+    work: UnitOfWork, action: ProposedAction, held_on: date
+) -> ProposedAction:
+    """Make a task "for the April meeting" due on the day of that meeting."""
+    named = _FOR_MEETING.search(action.text)
+    if action.due or action.is_review or not named:
+        return action
+    meetings = meeting_rows.all_meetings(work.session, work.sig.id)
+    days = (
+        each.starts_local.date()
+        for each in meetings
+        if each.status is not MeetingStatus.CANCELLED
+    )
+    later = (day for day in days if day > held_on and f"{day:%B}" == named[1])
+    return replace(action, due=min(later, default=None))
 
 
 def with_comment_hints(

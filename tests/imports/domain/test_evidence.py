@@ -1,0 +1,13 @@
+"""Prose with commas is not a table."""
+
+from bot.domain.imports.spreadsheets.evidence import is_clearly_a_table
+
+ROWS = "Action, Owner\nBook the room, Anna\nSend the slides, Piet\nPay the bill, Jo\n"
+
+
+def test_rows_under_a_title_are_a_table():
+    assert is_clearly_a_table(f"Open actions\n{ROWS}")
+
+
+def test_rows_among_many_lines_without_cells_are_prose():
+    assert not is_clearly_a_table(f"{ROWS}Survey\nIt ran.\nFlyer\nIt is late.\n")
