@@ -301,6 +301,8 @@ def test_sentence_in_the_present_tense_is_offered_unless_it_only_tells(group):
         "We extend the call to 31 May.": ["We extend the call to 31 May"],
         "From now on, meetings are online.": ["From now on, meetings are online"],
         "Piet explains the fees.": [],
+        "Piet should have called the printer.": [],
+        "Piet keeps at it.": [],
         "So, I will leave the cluster in May.": [],
         "Piet needs more coffee.": [],
         "Piet: the fees are high": [],

@@ -27,11 +27,11 @@ STATUSES = {"open": "open", "done": "done", "dropped": "cancelled"}
 LIMITS = {
     "tuning": {
         "whole meeting": 70,
-        "done": 42,
-        "task": 31,
-        "extra": 27,
+        "done": 43,
+        "task": 30,
+        "extra": 24,
         "decision": 20,
-        "new date": 19,
+        "new date": 18,
         "dropped": 12,
         "new owner": 6,
     },

@@ -18,7 +18,7 @@ _WILL = (
     rf"| {_ADVERBS}(?:will|must|should|ha(?:s|ve) to|is \w+ed to|undertook to)"
 )
 _TASK = re.compile(
-    r"(?:^|(?<=[:,;] )|(?<= so )|(?<= and )|(?<= which ))"
+    r"(?:^|(?<=[:,;] )|(?<= so )|(?<= and ))"
     r"(?P<owner>[A-ZÀ-Þ]\w*(?: (?:and )?[A-ZÀ-Þ]\w*)?|\w+)"
     rf"(?:(?P<future>{_WILL})"
     rf"|(?P<noun> [-=]?>| →|{_BE} (?:responsible for|in charge of)| undertook)"
@@ -30,7 +30,9 @@ _CONTINUOUS = r"^(?!(?:hav|hop|try|leav|wait|work|look|miss|see|think)ing)\w{3,}
 _NO_VERB = any_of(rf"""{"|".join(sorted(vocabulary.FILLERS))}, {signals.PAST},
     (?!bring)\w+ing, \w+[^p]ly, {vocabulary.RESERVATION}, {vocabulary.HEDGE}, not, no,
     never, already, as, too, ourselves, should, must""")
-_ONLY_FORETELLS = f"^(?:{vocabulary.NOT_A_TASK}|{vocabulary.HEDGE}|say|admit)"
+_NO_UNDERTAKING = (
+    f"^(?:{vocabulary.NOT_A_TASK}|{vocabulary.HEDGE}|say|admit|have {signals.PAST})"
+)
 _IS_STATEMENT = f"is|are|was|were|ha(?:s|ve)|{signals.PAST}"
 # The sentence says who carries on with something, which is no new task.
 _REFERS_BACK = r"^\w+ (?:on |with )?(?:it|this|that|them|so|you)(?! week| month)"
@@ -82,7 +84,7 @@ def is_request(sentence: str) -> bool:
 def _task_in(match: re.Match[str], *, is_plural: bool) -> str:
     task = match["task"]
     if match["noun"] or match["future"]:
-        return "" if mentions(_ONLY_FORETELLS, task) else task
+        return "" if mentions(_NO_UNDERTAKING, task) else task
     if match["continuous"]:
         return task if mentions(_CONTINUOUS, task) else ""
     if not _is_doing(task):

@@ -163,7 +163,8 @@ def is_commitment(sentence: str, people: NameRecogniser) -> bool:
     subject = sentence[: verb.start()]
     if verb[0] == " should ":
         is_member = people.are_members(subject) and not means_everyone(subject)
-        return is_member and starts_with_verb(sentence[verb.end() :])
+        task = sentence[verb.end() :]
+        return is_member and starts_with_verb(task) and not task.startswith("have ")
     if "agreed" in verb[0] and (
         means_everyone(subject)
         or pattern(vocabulary.GROUP).fullmatch(fold_aligned(subject))

@@ -22,7 +22,8 @@ _STANDS = any_of("""seem, remain, lack, miss, owe, join, leave, attend, arrive, 
 # In the present tense, any other verb may be a task or a decision.
 NO_WORK = any_of(rf"""am, is, are, was, were, be, ha(?:s|ve|d), do(?:es)? not, \w+n.t,
     can(?:not)?, could, would, may, might, (?:{_THINKS}|{_SAYS}|{_STANDS})(?:e?s)?,
-    worr(?:y|ies), looks? forward, finds? (?:it|this|that),
+    worr(?:y|ies), tries, continues, keeps? (?:at|on), looks? forward,
+    finds? (?:it|this|that),
     asks? (?:if|whether|who|what|why|how|when|where),
     (?:open|close|begin|start|end|finish)s? (?:with|at|the meeting|the call)""")
 CALLED_OFF = any_of(rf"""{vocabulary.CANCELLED}, scrapp?(?:ed)?, shelved, called off,
