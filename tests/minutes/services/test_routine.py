@@ -488,8 +488,9 @@ def test_postponement_is_not_offered_as_an_action_too(group):
     assert [item.numbers for item in group.preview(2, text).draft.items] == [(1,)]
 
 
-def test_there_introduces_attendees(group):
-    assert group.preview(2, "There: Piet, Anna\nIt rained.").draft.attendance.present
+@pytest.mark.parametrize("line", ["There: Piet, Anna", "Piet, Anna, Jo were there"])
+def test_there_marks_attendees(group, line):
+    assert group.preview(2, f"{line}\nIt rained.").draft.attendance.present
 
 
 def test_irregular_verbs_report_finished_work(group):

@@ -43,7 +43,7 @@ _SENTENCES = (
     (NotesSection.PRESENT, rf"(?:.{{0,80}}[,;] )?{vocabulary.PRESENT_WERE}:? (.+)"),
     (
         NotesSection.PRESENT,
-        rf"(?=.* (?:and|und|et|en|y) )(.+?) {vocabulary.WERE_PRESENT}\.?",
+        rf"(?=.* (?:and|und|et|en|y) |[^,]*,[^,]*,)(.+?) {vocabulary.WERE_PRESENT}\.?",
     ),
     (NotesSection.PRESENT, r".{0,120}? with (.+) (?:present|in attendance)\.?"),
     (NotesSection.PRESENT, r"(.+?),? (?:(?:was )?in|took) the chair\.?"),
