@@ -37,13 +37,15 @@ _NO_TEXT = "Enter the decision as a full sentence."
 _CLOSES = (
     r"(?:(?:(?:the )?vot(?:e|ing) |it )?closes|(?:the )?vot(?:e|ing) ends"
     r"|(?:the )?(?:closing(?: date| day)?|deadline)(?: is)?|(?:open )?until"
+    r"|(?:answers|replies|votes) (?:by|until)"
     r"|(?<=\? )(?:by|ends))"
 )
 _CLOSING_DAY = re.compile(rf"(?i)(?:[?,] | \(){_CLOSES}\b")
 _LAST_CLOSING_DAY = re.compile(
     rf"(?is)(?P<proposal>.*[^\s,;\u2013-])(?P<gap>(?:[,;]| [\u2013-])? \(?)"
     r"(?<!\bopen )(?<!\bthe )(?<!\bvote )(?<!\bvoting )(?<!\bit )"
-    rf"{_CLOSES}:? (?P<day>[^()]{{1,40}})\)?"
+    r"(?<!\banswers )(?<!\breplies )(?<!\bvotes )"
+    rf"{_CLOSES}:? (?P<day>[^()]{{1,40}}?)(?:,? please\.?)?\)?"
 )
 # In "keep the survey open until Friday", the day is what the vote is about.
 _LASTING = re.compile(r"(?i)\b(?:keep|stay|remain|extend|postpon|delay|wait)")

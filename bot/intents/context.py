@@ -606,10 +606,13 @@ def _proposed_times(english: str, context: Context | None) -> str:
     days = slots.find_dates(english)
     ends = [*(day.start() for day in days[1:]), len(english)]
     options = [
-        f"{_day([day[0]], context)} {time}"
+        f"{_day([day[0]], context)} {own}"
         for day, end in zip(days, ends, strict=False)
-        if (time := slots.find_time(english[day.end() : end]))
+        if (own := slots.find_time(english[day.end() : end]))
     ]
+    gaps = (english[first.end() : second.start()] for first, second in pairwise(days))
+    if not time and any(" or " in gap for gap in gaps):
+        options = [_day([day[0]], context) for day in days]
     return "; ".join(options) if len(options) == len(days) > 1 else ""
 
 

@@ -150,8 +150,8 @@ def overlooked(view: NotesPreview) -> Post:
     these, them = ("this", "it") if len(items) == 1 else ("these", "them")
     ref = item_ref(view, min(items) if min(items) < FIRST_TO_REVIEW else 0)
     return Post.of(
-        f"*Save {these} too?* I wasn't sure about {them}. What you leave out stays in "
-        "the text of the minutes.",
+        f"*Save {these} too?* I wasn't sure about {them}, so nothing has been saved "
+        "yet. What you leave out stays in the text of the minutes.",
         last_check.checklist(view),
         button(f"Save {these} too", SAVE_ALL, ref, style="primary"),
         button(f"Leave {them} out", SAVE_TICKED, ref),

@@ -46,12 +46,14 @@ _QUANTITY = re.compile(
 _OUTCOME = any_of(rf"""{signals.PAST}, {vocabulary.DONE}, ready, live, online, ok,
     ha(?:s|ve) (?:now )?all,
     (?:is|are|been) (?:now |all )?(?:in|out|up|through|available|working)(?! on)""")
-_UNFINISHED = any_of(rf"""{signals.CHANGE}, {vocabulary.OPEN}(?<!new), rest, missing,
+_UNFINISHED = any_of(rf"""{signals.CHANGE}, {vocabulary.OPEN}(?<!new), rest,
+    (?:is|are|still|just|only) missing, missing (?:is|are),
     remain\w*, waiting, half\w*, partly, working on, no (?:time|progress), not yet,
     will (?:\w+ ){{1,2}}(?:it|them), still (?:to|needs?),
     (?:by|to|until|till|within|before) (?:the )?(?:end|{signals.DAY})""")
 # In a later sentence, these are more often about the result: "It is still cheap".
 _SETBACK = any_of(rf"""but, however, except, apart from, still, yet, lacks?, nearly,
+    missing,
     almost, late, behind, started, beg[au]n, busy, stuck, underway, barely, slow(?:ly)?,
     forgot(?:ten)?, sorry, tried, supposed to, keeps \w+ing, next (?:week|month),
     (?:could|did|has|have) ?n[o\u2019']t,

@@ -233,6 +233,7 @@ def test_vote_that_is_started_is_a_written_one(text):
         ("Keep it open until May? until Friday", "Keep it open until May?", "01-08"),
         ("Invite Oslo? closes on Friday 12 March", "Invite Oslo?", "03-12"),
         ("Invite Oslo? By Friday", "Invite Oslo?", "01-08"),
+        ("Invite Oslo? Answers until Friday please", "Invite Oslo?", "01-08"),
         ("We invite Oslo. The vote closes on Friday", "We invite Oslo.", "01-08"),
         ("the logo; voting ends 12 March", "the logo", "03-12"),
         ("the logo - closing date 12 March", "the logo", "03-12"),

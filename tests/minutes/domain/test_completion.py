@@ -82,6 +82,7 @@ _GUIDE = "Write the guide for hospitals"
         (_GUIDE, "Anna showed the guide, she could not finish.", "OPEN"),
         (_GUIDE, "Anna was supposed to show the guide.", "OPEN"),
         (_GUIDE, "The guide is handed to Piet.", "OPEN"),
+        (_GUIDE, "Anna showed the guide. It covers missing data.", "PROBABLY_DONE"),
         (_GUIDE, "Anna has begun the guide.", "OPEN"),
         (_GUIDE, "The guide was held over.", "OPEN"),
         (_GUIDE, "For the guide we gave Anna until 3 May.", "OPEN"),

@@ -297,6 +297,8 @@ def test_sentence_in_the_present_tense_is_offered_unless_it_only_tells(group):
         "No meeting in August, agreed.": ["No meeting in August, agreed"],
         "Somebody should tell the carriers.": ["Tell the carriers"],
         "We did not decide, come back in April.": [],
+        "Can Piet take the photos? He said yes.": ["Take the photos"],
+        "The idea of a fair was rejected.": ["The idea of a fair was rejected"],
         "We have chosen Ghent.": ["We have chosen Ghent"],
         "We extend the call to 31 May.": ["We extend the call to 31 May"],
         "From now on, meetings are online.": ["From now on, meetings are online"],
@@ -367,3 +369,41 @@ def test_approval_that_the_notes_never_mention_is_not_left_out(group):
 
     assert view.draft.open_rows
     assert not group.confirm(view).unanswered
+
+
+def test_sentence_before_a_marked_decision_is_read_too(group):
+    cases = {
+        "So we chose Ghent. Decision: entry is free.": "So we chose Ghent",
+        "Piet will call Jo. Decision: entry is free.": "Call Jo",
+    }
+    for text, title in cases.items():
+        assert title in [item.text for item in group.preview(2, text).draft.items]
+
+
+def test_task_about_it_is_titled_with_its_topic(group):
+    cases = {
+        "Flyer\nPiet will send it out to all.": "Send it out to all (Flyer)",
+        "Flyer\nPiet prints it in French by 3 May.": "Print it in French (Flyer)",
+        "It is late.\n\nPiet will send it out to all.": "Send it out to all",
+    }
+    for text, title in cases.items():
+        (item,) = group.preview(2, f"Present: Anna Tamm\n\n{text}").draft.items
+        assert item.text == title
+
+
+def test_own_task_in_a_list_belongs_to_the_sender(group):
+    (item,) = group.preview(2, "Next steps:\n- I order the lunch").draft.items
+
+    assert (item.text, item.owners) == ("Order the lunch", ("T0PLAYGROUND.UCHAIR",))
+
+
+def test_everyone_is_expected_if_the_notes_say_so(group):
+    cases = {
+        "All three were there.": 2,
+        "SIG call, everyone present except Piet": 1,
+        "Not everyone was there.": 0,
+        "We want all present to vote.": 0,
+    }
+    for text, clusters in cases.items():
+        expected = group.preview(2, f"{text}\nDecision: Buy a van").draft.expected
+        assert len(expected.present) == clusters, text

@@ -11,7 +11,7 @@ from bot.domain.actions.numbers import format_numbers, listed_numbers
 from bot.domain.common import dates
 from bot.domain.common.folding import fold_aligned
 from bot.domain.common.personal_data.person_names import MAX_NAME, name_words
-from bot.domain.minutes.notes import prose, statuses, vocabulary
+from bot.domain.minutes.notes import loose, prose, statuses, vocabulary
 from bot.domain.minutes.notes.duplicates import keywords
 from bot.domain.minutes.notes.models import MAX_ITEM_LENGTH, MAX_ITEMS, ProposedAction
 from bot.domain.minutes.notes.people import (
@@ -92,6 +92,8 @@ class ActionReader:
     def read(self, text: str, owners: tuple[str, ...] = ()) -> ProposedAction:
         """Read an item without its marker; ``owners`` are those the marker names."""
         text = self.people.with_author(text)[:MAX_ITEM_LENGTH]
+        if text.startswith("I "):
+            text = loose.find_task(text, self.people) or text
         text = prose.without_report(_BY_NEXT_MEETING.sub("", text), self.people)
         if _OWNER_COUNT.search(text):
             text = _OWNER_COUNT.sub("", text)

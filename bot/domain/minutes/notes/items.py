@@ -55,6 +55,7 @@ _ACTION_LISTS = {NotesSection.ACTIONS, NotesSection.REVIEW}
 _DECISION_NUMBER = re.compile(r"^D-?\d[\d./-]*:? ")
 _PUT_TO_VOTE = "^(?:a |the )?motion|resolutions|seconded|^antrag(?=:)"
 _VOTED = f"{vote_words.VOTE}|{vote_words.PROPOSAL}|resolved|carried"
+_PLAIN_HEADING = re.compile(r"(?!AOB|Other|Misc)\w+(?: \w+){0,2}")
 _MAX_PARAGRAPH = 2000  # it is read again for each owner beneath it
 _MAX_STATUS_WORDS = 3
 _NEW_DEADLINE = rf"\b(?:{vocabulary.DUE} ?:?|(?:forward|over) (?:to|until)(?= \d)) "
@@ -246,6 +247,9 @@ class ItemCollector:
                     return False
                 # The marked words replace the rest of their own sentence.
                 is_replaced = not motions.is_formality(items[0].text)
+                if lead.rstrip().endswith(".") and not self._assembly.is_formal:
+                    self._guess(replace(line, text=lead.rstrip()))
+                    lead = ""
                 lead = lead.rpartition(". ")[0] if is_replaced else lead
             self._add_prose(lead)
             self._decisions.end_list()
@@ -500,7 +504,7 @@ class ItemCollector:
             is_dated = has_owner_and_deadline(sentence, self._reader)
         elif not (is_dated or is_commitment):
             return
-        action = self._reader.read(sentence)
+        action = with_topic(self._reader.read(sentence), self._topic_of(line))
         is_doubtful = (
             line.is_struck or is_hedged(sentence) or self._assigned[MAX_ITEMS:]
         )
@@ -523,8 +527,13 @@ class ItemCollector:
         for action in read_tasks(task, self._reader):
             is_new = self._is_ahead(action) or self._section is not NotesSection.REVIEW
             firm = replace(action, selected=is_new and not action.is_done)
-            self._assigned.append(with_topic(firm, topic or line.agenda_item))
+            self._assigned.append(with_topic(firm, topic or self._topic_of(line)))
         return True
+
+    def _topic_of(self, line: NotesLine) -> str:
+        """Return a line's agenda item, or else a few words on the line above it."""
+        is_heading = _PLAIN_HEADING.fullmatch(self._previous)
+        return line.agenda_item or (self._previous if is_heading else "")
 
     def _is_ahead(self, action: ProposedAction) -> bool:
         return action.due is not None and action.due > self._reader.held_on

@@ -11,6 +11,7 @@ from bot.domain.minutes.notes.vocabulary import mentions
 
 _ADVERBS = r"(?:(?:also|now|then|therefore|first|instead|just|all|still|myself) )*"
 _REQUEST = ", (?:(?:could|can) you|please)"
+_QUESTION = re.compile(r"^(?:Can|Could) ([A-ZÀ-Þ]\w+) ")
 _BE = r"(?:['\u2019][sm]| is| am| are)"
 _WILL = (
     rf"['\u2019]ll|{_BE} {_ADVERBS}going to|{_REQUEST}"
@@ -49,12 +50,13 @@ _DECIDES = any_of(r"""we(?:.re| are) (?:not )?going (?:to|with|for|ahead),
     it is (?:agreed|approved|accepted|validated), approved that,
     (?:this|that) (?:is|was) (?:\w+ )?(?:agreed|decided), also agreed,
     (?<=[,] )agreed(?=\W*$),
+    (?:idea|proposal) .* (?:is|was) (?:rejected|turned down),
     (?:is|are) fixed, fixed(?=:), set at, ^(?:the \w+(?: \w+)?|it) will (?:be|have)""")
 
 
 def find_task(sentence: str, people: NameRecogniser) -> str:
     """Reword "Anna books the room" as "Anna will book the room"; else return ""."""
-    for match in _TASK.finditer(sentence):
+    for match in _TASK.finditer(_QUESTION.sub(r"\1 will ", sentence)):
         name = match["owner"].title() if match["owner"].islower() else match["owner"]
         is_author = name in {"I", "Me"}
         task = _task_in(match, is_plural=is_author or " and " in name)
@@ -78,7 +80,7 @@ def _has_unnamed_owner(match: re.Match[str]) -> bool:
 
 def is_request(sentence: str) -> bool:
     """Whether a question is like "Anna, could you book the room?"."""
-    return bool(re.search(_REQUEST, sentence))
+    return bool(re.search(_REQUEST, sentence) or _QUESTION.match(sentence))
 
 
 def _task_in(match: re.Match[str], *, is_plural: bool) -> str:

@@ -15,6 +15,7 @@ from bot.domain.minutes.notes.people import NameRecogniser, starts_with_verb
 from bot.domain.minutes.notes.vocabulary import pattern
 
 _MAX_SUBJECT = 60
+_OPENING_TEXT = 2000
 _CLOSING_TEXT = 10_000
 _MAX_TOPIC = 200
 _COMMITS = rf" (?:{vocabulary.WILL}|{vocabulary.WILL_IN_SENTENCE}) "
@@ -64,6 +65,11 @@ _SPEAKER = re.compile(
     r"\b([A-ZÀ-Þ]\w+(?: [A-ZÀ-Þ]\w+)?) (?:said|asked|confirmed|described|explained"
     r"|presented|proposed|reported|suggested|thanked|noted|raised|showed|mentioned"
     r"|highlighted|emphasi[sz]ed|outlined|pointed out|walked through)\b"
+)
+_ALL_PRESENT = re.compile(
+    r"(?im)(?:^|[.,:(] ?)(?:everyone|everybody|all(?: \w+)?(?: of us| clusters)?)"
+    r" (?:was |were |is |are )?(?:present|there|here|came|attended)"
+    r"(?:,? (?:except|but|apart from) (?P<absent>[^.;\n]+)|(?=[.,;)!]|$))"
 )
 _PROGRESS = (
     r"(?:is|are|was|were|ha(?:s|ve))(?:n.t)?"
@@ -279,6 +285,14 @@ def skips_other_month(change: str, day: date) -> bool:
     return month is not None and not vocabulary.mentions(
         f"{day:%b}\\w*".lower(), change
     )
+
+
+def find_all_present(text: str) -> list[str] | None:
+    """Return the exceptions to "everyone was there", or None if notes don't say so."""
+    match = _ALL_PRESENT.search(text[:_OPENING_TEXT])
+    if match is None:
+        return None
+    return re.findall(r"[A-ZÀ-Þ]\w+(?: [A-ZÀ-Þ]\w+)*", match["absent"] or "")
 
 
 def find_speakers(text: str) -> list[str]:

@@ -14,7 +14,7 @@ from bot.domain.minutes.approvals import (
 from bot.domain.minutes.corrections import imports_in_force
 from bot.domain.minutes.drafts import NotesDraft, NotesItem
 from bot.domain.minutes.imports import NotesItemKind, merge_attendance
-from bot.domain.minutes.notes.prose import NEXT_DATE, find_speakers
+from bot.domain.minutes.notes.prose import NEXT_DATE, find_all_present, find_speakers
 from bot.domain.minutes.notes.vocabulary import mentions
 from bot.services.group import owners
 from bot.services.group.owners import SlackNames
@@ -51,8 +51,8 @@ def _with_attendance(
     if stated.present or is_asked or not work.active_clusters():
         return draft
     replies = attendance.expected(work, meeting) if meeting else Attendance()
-    spoke = Attendance(present=_speaking_clusters(work, draft.searched_text, names))
-    replies = merge_attendance(replies, old=Attendance(), new=spoke)
+    implied = Attendance(present=_implied_clusters(work, draft.searched_text, names))
+    replies = merge_attendance(replies, old=Attendance(), new=implied)
     own = work.directory().clusters.get(work.caller.actor.cluster_id or 0)
     # Chairs seldom accept their own invitations.
     if own and replies.present and own not in replies.apologies:
@@ -67,14 +67,24 @@ def _with_attendance(
     )
 
 
-def _speaking_clusters(
+def _implied_clusters(
     work: UserUnitOfWork, text: str, names: SlackNames
 ) -> tuple[str, ...]:
-    speakers = find_speakers(text)
-    if not speakers:
+    """Return the clusters that "everyone was there" means, or else those that spoke."""
+    exceptions = find_all_present(text)
+    if exceptions is None:
+        return _clusters_of(work, find_speakers(text), names)
+    absent = _clusters_of(work, exceptions, names)
+    return tuple(each.key for each in work.active_clusters() if each.key not in absent)
+
+
+def _clusters_of(
+    work: UserUnitOfWork, people: list[str], names: SlackNames
+) -> tuple[str, ...]:
+    if not people:
         return ()
     index = owners.index_of(work, names)
-    found = (index.resolve(name).owner for name in speakers)
+    found = (index.resolve(name).owner for name in people)
     keys = (each.cluster.key for each in found if each and each.person and each.cluster)
     return tuple(dict.fromkeys(keys))
 
