@@ -45,6 +45,8 @@ def _text(view: NotesPreview, item: NotesItem) -> str:
     if not written:
         return next(preview_items.lines(view, item))
     parts = [truncate(mrkdwn(preview_items.title(item)), _MAX_TITLE)]
+    if item.is_for_some_clusters:
+        parts.append(preview_items.names(view, item.outcome.owners))
     if Question.NEW_OWNER in item.questions:
         parts.append(f"taken over by {preview_items.names(view, item.hinted.owners)}")
     if Question.NEW_DUE in item.questions and item.hinted.due:

@@ -34,7 +34,7 @@ def review(view: NotesPreview) -> Iterator[Content]:
     if items:
         yield ":grey_question: *Which of these are done?* The others stay open."
     for part, indexes in groupby(items, key=lambda index: index // LIST_LENGTH):
-        options = {index: _option(index, items[index]) for index in indexes}
+        options = {index: _option(view, index, items[index]) for index in indexes}
         ticked = [each for index, each in options.items() if items[index].selected]
         boxes = CheckboxesElement(
             action_id=TICK, options=[*options.values()], initial_options=ticked or None
@@ -43,10 +43,12 @@ def review(view: NotesPreview) -> Iterator[Content]:
         yield ActionsBlock(block_id=name, elements=[boxes])
 
 
-def _option(index: int, item: NotesItem) -> Option:
+def _option(view: NotesPreview, index: int, item: NotesItem) -> Option:
     values = item.outcome
     facts = [preview_items.action_refs(item.numbers)]
-    if item.is_copy:
+    if item.is_for_some_clusters:
+        facts.append(", ".join(view.names.get(key, "") for key in values.owners))
+    elif item.is_copy:
         facts.append("tick only if every cluster has finished")
     if item.report:
         facts.append(f"“{strip_markup(item.report)}”")

@@ -6,6 +6,7 @@ from datetime import date, timedelta
 from itertools import islice
 
 from bot.domain.actions import ActionStatus
+from bot.domain.actions.models import ALL_CLUSTERS
 from bot.domain.group.models import Person
 from bot.domain.meetings import Attendance, Decision, Meeting, MinutesStatus
 from bot.domain.minutes.answers import WHO_CAME, Answers, Question, UnclearRow
@@ -150,6 +151,11 @@ class NotesItem:
     def is_unanswered_change(self) -> bool:
         """Whether a sentence may postpone it or hand it over, with no answer yet."""
         return bool(self.comment and self.questions) and not self.entry
+
+    @property
+    def is_for_some_clusters(self) -> bool:
+        """Whether it is about some clusters' copies of a task for all of them."""
+        return self.is_copy and ALL_CLUSTERS not in self.outcome.owners
 
     @property
     def is_mention(self) -> bool:

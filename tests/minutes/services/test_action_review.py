@@ -6,7 +6,7 @@ import pytest
 
 from bot.services.minutes.notes import answers
 
-from support.meetings.monthly_minutes import after_first_minutes, table
+from support.meetings.monthly_minutes import after_first_minutes, shown, table
 
 pytestmark = pytest.mark.extended
 
@@ -384,6 +384,7 @@ def test_task_about_it_is_titled_with_its_topic(group):
     cases = {
         "Flyer\nPiet will send it out to all.": "Send it out to all (Flyer)",
         "Flyer\nPiet prints it in French by 3 May.": "Print it in French (Flyer)",
+        "Flyer\nPiet will write a summary of it.": "Write a summary of it (Flyer)",
         "It is late.\n\nPiet will send it out to all.": "Send it out to all",
     }
     for text, title in cases.items():
@@ -407,3 +408,64 @@ def test_everyone_is_expected_if_the_notes_say_so(group):
     for text, clusters in cases.items():
         expected = group.preview(2, f"{text}\nDecision: Buy a van").draft.expected
         assert len(expected.present) == clusters, text
+
+
+def test_report_on_a_task_for_all_suggests_the_clusters_that_have_finished(group):
+    group.save(2, "Action: All to send dock photos")
+    piets = [(7,)]
+    annas = [(8,)]
+    cases = {
+        "Dock photos: only Anna sent hers.": annas,
+        "Dock photos: Piet has delivered, Anna not yet.": piets,
+        "We got dock photos from Piet Sousa, but nothing from Anna.": piets,
+        "Everyone sent the dock photos except Piet.": annas,
+        "Dock photos: all in, only Anna is still missing.": piets,
+        "Anna and Piet sent their dock photos.": [(7, 8)],
+        "All clusters have sent their dock photos.": [(7, 8)],
+        "Everyone sent the dock photos except Quentin.": [],
+        "Not everyone sent the dock photos.": [],
+        "Anna did not send the dock photos.": [],
+        "Dock photos: Anna sent half of them.": [],
+        "Dock photos: Anna sent a reminder to the others.": [],
+        "Dock photos: we got nothing from Anna.": [],
+        "Dock photos: Anna asked about the size.": [],
+    }
+    for text, suggested in cases.items():
+        draft = group.preview(3, text).draft
+
+        assert [item.numbers for item in draft.overlooked.values()] == suggested, text
+        assert not any(item.selected for item in draft.to_review), text
+
+
+def test_clusters_that_have_not_finished_get_the_new_date(group):
+    group.save(2, "Action: All to send dock photos by 1 March")
+    text = "Dock photos: only Anna sent hers. The rest by 20 April."
+
+    for weather in ("rained", "snowed"):
+        view = group.preview(3, f"{text}\n\nIt {weather}.")
+        group.confirm(group.do(answers.accept_overlooked, token=view.draft.token))
+
+        assert [(each.status, each.due_on) for each in group.actions()[-2:]] == [
+            ("open", date(2027, 4, 20)),
+            ("done", date(2027, 3, 1)),
+        ]
+
+
+def test_checklist_names_the_clusters_that_a_checkbox_is_for(group):
+    group.save(2, "Action: All to send dock photos")
+
+    view = group.preview(3, "Dock photos: only Anna sent hers.")
+
+    annas = view.names[group.actions()[7].owner]
+    assert f"A-8 · {annas} · " in shown(view)
+    assert "every cluster" not in shown(view)
+
+
+def test_me_in_a_task_is_the_sender(group):
+    cases = {
+        "Piet will send me the list.": "Send Zora Quill the list",
+        'Piet will write the "About me" page.': 'Write the "About me" page',
+    }
+    for text, title in cases.items():
+        (item,) = group.preview(2, text).draft.items
+        assert item.text == title

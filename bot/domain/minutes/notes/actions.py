@@ -125,9 +125,8 @@ class ActionReader:
         if action.number and pattern(vocabulary.CARRIED_FORWARD).fullmatch(rest):
             action = replace(action, text="", is_carried_forward=True)
         owners = action.owners or self.people.within(action.text)
-        return replace(
-            action, text=as_sentence(_without_label(action.text)), owners=owners
-        )
+        task = self.people.without_me(_without_label(action.text))
+        return replace(action, text=as_sentence(task), owners=owners)
 
     def read_all(self, text: str, owners: tuple[str, ...] = ()) -> list[ProposedAction]:
         """Read an item that may hold several actions: "Anna to ask; Piet to answer"."""

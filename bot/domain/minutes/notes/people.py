@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterable
 
+from bot.domain.common.dates import mask_quotations
 from bot.domain.common.folding import fold_aligned
 from bot.domain.common.personal_data.person_names import MAX_NAME, initials, name_words
 from bot.domain.group.owners import (
@@ -33,6 +34,7 @@ _FIRST_PERSON = re.compile(
     r"|(?= (?P<present>\w+) .*\b(?:by|before|until) (?!I |we ))) "
 )
 _AND_I = re.compile(r"(?<= and )I(?: will|['\u2019]ll)(?= )")
+_ME = re.compile(r"(?<=[a-z] )me(?![\w-])")
 _MAX_NAME_WORDS = 5
 
 
@@ -82,6 +84,13 @@ class NameRecogniser:
         task = text[first_person.end() :]
         is_task = not first_person["present"] or starts_with_verb(task)
         return f"{self.author} will {task}" if is_task else text
+
+    def without_me(self, task: str) -> str:
+        """Replace the "me" of "send me the list" by the author's name, if known."""
+        me = _ME.search(mask_quotations(task))
+        if not (me and self.author and starts_with_verb(task)):
+            return task
+        return f"{task[: me.start()]}{self.author}{task[me.end() :]}"
 
     def is_known(self, name: str) -> bool:
         """Whether a name matches an attendee or someone in the group."""

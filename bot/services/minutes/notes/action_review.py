@@ -3,7 +3,6 @@
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import replace
 from datetime import date
-from itertools import islice
 
 from bot.domain.actions import ActionStatus
 from bot.domain.actions.models import FINISHED
@@ -19,6 +18,7 @@ from bot.domain.minutes.imports import NotesItemKind
 from bot.domain.minutes.notes.duplicates import keywords
 from bot.domain.minutes.notes.prose import reports_ongoing_work
 from bot.domain.minutes.reports import Report, find_reports, is_report
+from bot.domain.minutes.shares import split_by_cluster
 from bot.services.group import owners
 from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import UserUnitOfWork
@@ -38,15 +38,21 @@ def with_reports(
     """Return a draft with its checklist, and the cancellations and changes reported."""
     ticked = (item for item in draft.items if item.selected and not item.is_decision)
     stated = {n for item in ticked if not _is_mention(item) for n in item.records}
-    others = (
-        i for i in _open_actions(work, draft, meeting) if stated.isdisjoint(i.numbers)
-    )
+    history = _open_history(work, draft, meeting)
+    if history is None:
+        return replace(draft, to_review=())
+    earlier = _earlier_actions(history, meeting)
+    others = (item for item in earlier if stated.isdisjoint(item.numbers))
     actions = sorted(others, key=lambda item: item.outcome.due or date.max)
     text = "" if draft.is_template else draft.searched_text
     if not (actions and text):
         return replace(draft, to_review=_checklist(actions, [], draft, ""))
     key_of = note_items.member_keys(work, owners.index_of(work, names))
-    reports = [*find_reports(text, actions, draft.items, key_of)]
+    reports = [
+        part
+        for report in find_reports(text, actions, draft.items, key_of)
+        for part in split_by_cluster(report, history, key_of)
+    ]
     closing = [each for each in reports if not _has_own_item(each.action, draft)]
     asked = _changes(work, draft, reports, key_of)
     cancelled = _cancellations(work, draft, closing)
@@ -103,24 +109,27 @@ def _checklist(
 ) -> tuple[NotesItem, ...]:
     """Return the actions that were due, and any others that the text touches on."""
     written = set[str]().union(*map(keywords, text.split("\n")))
-    reported = {
-        each.action.numbers: replace(
-            each.action,
-            report=each.text,
-            selected=each.progress is Progress.DONE,
-            is_untouched=each.progress is Progress.PROBABLY_DONE,
-        )
-        for each in reports
-    }
-
-    def is_relevant(action: NotesItem) -> bool:
+    listed: list[NotesItem] = []
+    for action in actions:
         words = keywords(action.outcome.text)
         is_due = (action.outcome.due or date.max) <= draft.held_on
         is_touched = len(words & written) > len(words) * _SHARE_OF_WORDS
-        return is_due or is_touched or action.numbers in reported
+        if own := [
+            each for each in reports if each.action.numbers[0] in action.numbers
+        ]:
+            listed += map(_as_reported, own)
+        elif is_due or is_touched:
+            listed.append(action)
+    return tuple(listed[:_MAX_TO_REVIEW])
 
-    listed = (reported.get(each.numbers, each) for each in filter(is_relevant, actions))
-    return tuple(islice(listed, _MAX_TO_REVIEW))
+
+def _as_reported(report: Report) -> NotesItem:
+    return replace(
+        report.action,
+        report=report.text,
+        selected=report.progress is Progress.DONE,
+        is_untouched=report.progress is Progress.PROBABLY_DONE,
+    )
 
 
 def _cancellations(
@@ -206,16 +215,20 @@ def _described(
     return outcomes.describe(own, history), history
 
 
-def _open_actions(
+def _open_history(
     work: UserUnitOfWork, draft: NotesDraft, meeting: Meeting | None
-) -> Iterator[NotesItem]:
-    """Yield an unticked item that would close each earlier action."""
+) -> History | None:
+    """Return the history of the open actions, if there are any."""
     statuses = [status for status in ActionStatus if status not in FINISHED]
     stored = action_rows.all_actions(work.session, work.sig.id, status=statuses)
     numbers = [action.number for action in stored]
     if not numbers:
-        return
-    history = statements.load_history(work, meeting, draft.held_on, actions=numbers)
+        return None
+    return statements.load_history(work, meeting, draft.held_on, actions=numbers)
+
+
+def _earlier_actions(history: History, meeting: Meeting | None) -> Iterator[NotesItem]:
+    """Yield an unticked item that would close each earlier action."""
     for candidate in candidates_of(history):
         values = action_values(candidate.copies)
         is_own = meeting and candidate.is_own

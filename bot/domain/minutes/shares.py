@@ -1,0 +1,93 @@
+"""Find which clusters have done their share of a task, according to free notes."""
+
+import re
+from collections.abc import Callable, Iterator
+from dataclasses import replace
+
+from bot.domain.minutes.completion import Progress, is_unfinished
+from bot.domain.minutes.corrections import action_values
+from bot.domain.minutes.history import History
+from bot.domain.minutes.notes import signals
+from bot.domain.minutes.notes.vocabulary import mentions
+from bot.domain.minutes.reports import Report
+
+_NAME = r"(?:[A-ZÀ-Þ][\w-]*(?: [A-ZÀ-Þ][\w-]*){0,3}|me\b)"
+_AND = r",? and |, | & "
+_NAMES = rf"\b({_NAME}(?:(?:{_AND}){_NAME}){{0,15}})"
+_DELIVERED = (
+    r" (?:ha(?:s|ve) |is |are )?(?:already |now |both )?"
+    r"(?:sent|delivered|submitted|returned|uploaded|filled|shared|replied|answered"
+    r"|did (?:it|so|this|theirs?|his|hers?)|done|finished|completed)\b"
+)
+_SENDERS = re.compile(
+    rf"{_NAMES}{_DELIVERED}[^,.;]*"
+    rf"|(?i:\b(?:received|got|came|done))\b[^,.;]{{0,60}}? (?:from|by) {_NAMES}"
+)
+_EVERYONE = re.compile(rf"\b(?i:everyone|everybody|all(?: \w+){{0,2}}){_DELIVERED}")
+_EXCEPTIONS = re.compile(
+    rf"{_EVERYONE.pattern}[^.;]{{0,60}}? (?:except(?: for)?|apart from) {_NAMES}"
+    rf"|\b[Oo]nly {_NAMES} (?:is |are )?(?:still )?missing"
+)
+_SOMETHING_ELSE = "reminder|apolog(?:y|ies)|questions?(?= about| on)"
+_MAX_REPORT = 1000
+
+
+def split_by_cluster(
+    report: Report, history: History, key_of: Callable[[str], str]
+) -> Iterator[Report]:
+    """Yield a report for the clusters that have finished, and one for the others.
+
+    A report that names none of them, or is about a person's task, is yielded as it is.
+    """
+    numbers = report.action.numbers
+    owners = {number: history.actions[number].owner or "" for number in numbers}
+    is_for_clusters = report.action.is_copy or owners[numbers[0]] in history.clusters
+    clusters = _finished(report, history, key_of) if is_for_clusters else set()
+    if not clusters:
+        yield report
+        return
+    done = tuple(n for n in numbers if history.cluster_of.get(owners[n]) in clusters)
+    rest = tuple(number for number in numbers if number not in done)
+    if done:
+        is_sure = report.progress is Progress.DONE
+        progress = Progress.DONE if is_sure else Progress.PROBABLY_DONE
+        yield _only_for(done, replace(report, progress=progress), history)
+    if rest:
+        is_dropped = report.progress is Progress.PROBABLY_DROPPED
+        progress = report.progress if is_dropped else Progress.OPEN
+        yield _only_for(rest, replace(report, progress=progress), history)
+
+
+def _finished(
+    report: Report, history: History, key_of: Callable[[str], str]
+) -> set[str]:
+    """Return the keys of the clusters that are said to have finished."""
+    text = report.text[:_MAX_REPORT]
+
+    def clusters_in(match: re.Match[str]) -> set[str]:
+        names = re.split(_AND, match[1] or match[2])
+        keys = (key_of(name.removeprefix("Only ")) for name in names)
+        return {history.cluster_of.get(key, "") for key in keys}
+
+    if exceptions := _EXCEPTIONS.search(text):
+        missing = clusters_in(exceptions)
+        return set() if "" in missing else set(history.clusters) - missing
+    if _EVERYONE.search(text) and not is_unfinished(text):
+        return set(history.clusters)
+    firm = (match for match in _SENDERS.finditer(text) if _is_firm(match[0]))
+    return {key for match in firm for key in clusters_in(match) if key}
+
+
+def _is_firm(clause: str) -> bool:
+    return not (signals.is_doubtful(clause) or mentions(_SOMETHING_ELSE, clause))
+
+
+def _only_for(numbers: tuple[int, ...], report: Report, history: History) -> Report:
+    """Return a report that is about only these copies of its action."""
+    if numbers == report.action.numbers:
+        return report
+    copies = [history.actions[number] for number in numbers]
+    owners = tuple(copy.owner for copy in copies if copy.owner)
+    values = replace(action_values(copies), owners=owners)
+    action = replace(report.action, numbers=numbers, result=values)
+    return replace(report, action=action)
