@@ -461,6 +461,58 @@ def test_checklist_names_the_clusters_that_a_checkbox_is_for(group):
     assert "every cluster" not in shown(view)
 
 
+def test_table_with_other_headers_keeps_its_tasks_and_dates(group):
+    lunch = [("Order lunch", date(2027, 3, 3))]
+    cases = {
+        "| Todo | Name | Till |\n| Order lunch | Anna | 3 March |": lunch,
+        "| Job | Lead | When |\n| Order lunch | Anna | 3 March |": lunch,
+        "| Job | Lead | By |\n| Order lunch | Anna | 3 March |": lunch,
+        "| Job | Lead | When |\n| Order lunch | Anna | 3 January 2027 |": [],
+        "| Item | Job | Lead |\n| 3.4 | Order lunch | Anna |": [],
+        "| Event | Lead | When |\n| Spring fair | Anna | 3 March |": [],
+        "| Todo | Name | Set |\n| Order lunch | Anna | 3 January 2027 |": [
+            ("Order lunch", None)
+        ],
+    }
+    for text, expected in cases.items():
+        items = group.preview(2, f"Present: Anna Tamm\n\n{text}").draft.items
+        assert [(item.text, item.due) for item in items] == expected, text
+
+
+def test_handover_is_no_new_task(group):
+    for text in (
+        "Anna has no time for the tenders. Piet will take over collecting the tenders.",
+        "Piet will collect the tenders instead of Anna, by 15 March.",
+        "Next steps\n- Piet to take over the tenders from Anna",
+    ):
+        (item,) = group.preview(2, text).draft.overlooked.values()
+        assert item.hinted.owners == ("T0PLAYGROUND.UOTHER",), text
+    for weather in ("rained", "snowed"):
+        accepted(group, f"{text}\n\nIt {weather}.")
+    assert len(group.actions()) == len(ROWS)
+
+
+def test_task_that_only_resembles_a_handover_is_kept(group):
+    for text in (
+        "Anna will collect the tenders by mail instead of phone.",
+        "Piet will take over the newsletter.",
+    ):
+        (item,) = group.preview(2, text).draft.items
+        assert item.text, text
+        assert item.selected or item.is_untouched, text
+
+
+def test_owner_given_as_an_initial_is_not_lost(group):
+    for text in ("P -> check the licences", "P: check the licences by 3 March"):
+        (item,) = group.preview(
+            2, f"Present: Anna Tamm, Piet Sousa\n\n{text}"
+        ).draft.items
+        assert (item.text, item.owners) == (
+            "Check the licences",
+            ("T0PLAYGROUND.UOTHER",),
+        )
+
+
 def test_me_in_a_task_is_the_sender(group):
     cases = {
         "Piet will send me the list.": "Send Zora Quill the list",

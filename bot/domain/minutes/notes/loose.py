@@ -63,6 +63,8 @@ def find_task(sentence: str, people: NameRecogniser) -> str:
         if not task or mentions(_REFERS_BACK, task):
             continue
         owner = people.author if is_author else name
+        if _is_initial(match):
+            owner = people.first_name(name)
         if people.are_members(owner) and not means_everyone(owner):
             return f"{owner} will {task.partition('?')[0]}"
         if _has_unnamed_owner(match):
@@ -74,8 +76,12 @@ def _has_unnamed_owner(match: re.Match[str]) -> bool:
     """Whether a task is like "She will call" or "P: call"."""
     if match["owner"].lower() in {"he", "she", "somebody", "someone"}:
         return bool(match["future"])
-    is_initial = re.fullmatch("[A-HJ-Z]", match["owner"])
-    return bool(is_initial) and starts_with_verb(match["task"])
+    return _is_initial(match)
+
+
+def _is_initial(match: re.Match[str]) -> bool:
+    is_letter = re.fullmatch("[A-HJ-Z]", match["owner"])
+    return bool(is_letter) and starts_with_verb(match["task"])
 
 
 def is_request(sentence: str) -> bool:

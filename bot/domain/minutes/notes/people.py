@@ -92,6 +92,11 @@ class NameRecogniser:
             return task
         return f"{task[: me.start()]}{self.author}{task[me.end() :]}"
 
+    def first_name(self, initial: str) -> str:
+        """Return the only attendee's first name that begins with a letter, if any."""
+        names = [name for name in self._first_names if name[0] == initial.lower()]
+        return "" if names[1:] else "".join(names).title()
+
     def is_known(self, name: str) -> bool:
         """Whether a name matches an attendee or someone in the group."""
         if name not in self._known:

@@ -33,6 +33,7 @@ CALLED_OFF = any_of(rf"""{vocabulary.CANCELLED}, scrapp?(?:ed)?, shelved, called
     no (?:need|point|sense), not (?:\w+ ){{1,4}}any ?(?:more|further),
     not \w+ed further, will not be done""")
 HANDOVER = any_of(r"""(?:tak\w+|took|hand\w*) (?:\w+ ){0,3}?over, reassigned,
+    will (?:\w+ ){2,6}instead of (?!an? |the )\w+,
     instead of (?:me|him|her), continues? with (?:it|this), pick\w* (?:it|this) up,
     (?:do|finish|complete|handle|take|see)(?:e?s)? (?:it|this|that)(?! is| was| as),
     taking (?:it|this), mov\w+ (?:it |this )?from,

@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
+from itertools import filterfalse
 
 from bot.domain.actions.numbers import format_numbers, listed_numbers
 from bot.domain.common.folding import fold_aligned
@@ -33,6 +34,7 @@ _COLUMNS = {
 }
 _MAX_HEADER_LENGTH = 40
 _NUMBER = re.compile(r"(?:[A-Z]{1,3}[ -]?|#)?\d[\d./-]*")
+_ITEM = re.compile(r"\d+(?:[./-]\d+)?")
 _ROW_NUMBER = re.compile(r"(?:[A-Za-z]{1,6}[ ./-]?|#)?\d[\w./-]{0,15}")
 _REFERENCE = re.compile(r"A-0*(\d{1,6})")
 
@@ -77,8 +79,11 @@ def row_items(
         NotesSection.REVIEW,
         NotesSection.MIXED,
     }
+    due = _due(row, others, reader)
     if "action" not in row:
         is_plan = {"owner", "task"} <= row.keys() and ("due" in row or "status" in row)
+        if "owner" in row and due and due > reader.held_on:
+            is_plan |= starts_with_verb(longest)
         text = longest if is_listed or is_plan else ""
     actions = reader.read_all(text, owners) if text else []
     others_named = (name for each in actions[1:] for name in each.owners)
@@ -91,7 +96,6 @@ def row_items(
     ):
         # British minutes have a column "Action" with the owner's initials.
         actions = assigned_actions(longest, names, reader) if longest else actions
-    due = _due(row, reader)
     is_closed = is_done(row.get("status", "")) or _is_closed(row.get("closed", ""))
     # A column "Action" on its own may also report what has happened.
     is_assigned = is_listed or bool(row.keys() & {"owner", "due"})
@@ -139,12 +143,16 @@ def continues_table(
     )
 
 
-def _due(row: Mapping[str, str], reader: ActionReader) -> date | None:
-    """Return a row's due date; a plain "Date" is one only if it is still to come."""
+def _due(
+    row: Mapping[str, str], others: Sequence[str], reader: ActionReader
+) -> date | None:
+    """Return a row's due date; under any other header, it must be still to come."""
     if "due" in row:
         return reader.due(row["due"])
-    day = reader.due(row.get("date", ""))
-    return day if day and day > reader.held_on else None
+    # "3.4" is more often the number of an item.
+    cells = [row["date"]] if "date" in row else filterfalse(_ITEM.fullmatch, others)
+    days = (day for day in map(reader.due, cells) if day and day > reader.held_on)
+    return next(days, None)
 
 
 def _is_closed(cell: str) -> bool:
