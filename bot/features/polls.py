@@ -28,7 +28,7 @@ _COMMANDS = (
             IntentSpec(
                 Effect.CHANGES,
                 "Start a poll to find a date[ from {since}]",
-                arguments="[new {since}]",
+                arguments="[new {options}]",
             ),
         ),
     ),

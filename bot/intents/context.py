@@ -145,6 +145,10 @@ _DUE_PERIOD = re.compile(
 _MY_ACTIONS = re.compile(r"(?i)\bmy (?:open |overdue )?(?:action|task|to-?do)")
 _THIS_PERIOD = re.compile(r"\bthis (?:week|month|quarter|year)\b")
 _DAYS_OF_ONE_MONTH = re.compile(r"\b(\d\d?(?:, \d\d?)* (?:and|or) \d\d?) ([A-Z]\w+)")
+_POLL_SUBJECT = re.compile(
+    r"(?i)\b(?:poll|dates?|days?) for (?:the|our|an?) (?!(?:next )?(?:meeting|call)\b)"
+    r"([^\W\d]+(?: [^\W\d]+){0,3}?)(?:[,:]| on) "
+)
 _LENGTH = re.compile(
     r"^(?!.*\b(?:by|later|earlier|longer|shorter|more)\b)"
     r".*\b(?:make|only|lasts?|long|length|duration|shorten|extend)\b"
@@ -280,6 +284,7 @@ def _read_slots(
     if "{poll}" in intent.line and _NON_VOTERS.search(line):
         return "/sig pending", {}
     values["poll"] = _poll(line, context)
+    values["options"] = _with_poll_title(values.get("since", ""), line)
     if "{cluster}" in intent.line:
         values["cluster"] = _cluster(line, context) or (
             "" if slots.find_country(line) else values.get("text", "")
@@ -466,7 +471,7 @@ def _simple_slots(intent: Intent, line: str, text: str) -> Slots:
     elif intent.name in {"/action …", "/sig ask"}:
         values["text"] = slots.with_english_deadline(text)
     if intent.name == "/sig ask":
-        values["text"] = _CALL_FOR_PRACTICES.sub("practices about ", values["text"])
+        values["text"] = _question(values["text"], line)
     if intent.name == "/action …":
         # In "remind me to ...", the owner comes just before the task.
         opening = line.partition(text)[0] if text else ""
@@ -552,6 +557,12 @@ def _decision_slots(line: str, text: str) -> Slots:
     }
 
 
+def _question(text: str, line: str) -> str:
+    """Return what the group is to be asked, in words that stand on their own."""
+    opening = "whether " if text and f" if {text}" in line else ""
+    return opening + _CALL_FOR_PRACTICES.sub("practices about ", text)
+
+
 def _leading_deadline(opening: str, task: str) -> str:
     """Return " by Friday" for "remind me on Friday to", unless the task has a date."""
     clause = re.split(r"[.,;:!] ", opening)[-1]
@@ -593,6 +604,14 @@ def _time_slots(
     elif context and re.search(r"\blast year", english):
         times["year"] = str(context.today.year - 1)
     return times
+
+
+def _with_poll_title(options: str, line: str) -> str:
+    """Put the subject of "a poll for the site visit" before its options."""
+    subject = _POLL_SUBJECT.search(line)
+    if not (subject and ";" in options):
+        return options
+    return f"{subject[1][0].upper()}{subject[1][1:]} {options}"
 
 
 def _proposed_times(english: str, context: Context | None) -> str:

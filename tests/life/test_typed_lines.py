@@ -201,6 +201,15 @@ def test_poll_takes_its_title_and_times(group):
         chair.close()
 
 
+def test_poll_on_days_alone_takes_its_title(group):
+    chair = group.chair.say("poll for the EHDS workshop, 15 or 17 December").press(
+        "Yes"
+    )
+
+    values = read_values(chair.client.view)
+    assert (values["title"], values["day_2"]) == ("EHDS workshop", "2026-12-17")
+
+
 def test_offer_to_take_an_owned_action_shows_it(group):
     reply = group.member.type("/action I can take A-1").last.reply
 

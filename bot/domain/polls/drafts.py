@@ -157,7 +157,7 @@ def with_typed_times(draft: PollDraft, text: str, *, today: date) -> PollDraft |
 
 
 def _split_title(text: str, today: date) -> tuple[str, str]:
-    """Return a title, if there is one, and the longest day and time that follows it."""
+    """Return a title, if there is one, and the longest option that follows it."""
     for word in re.finditer(r"\S+", text[: TITLE_LIMIT + 2]):
         title = text[: word.start()].rstrip(" ,:-\u2013")
         option = text[word.start() :]
@@ -167,7 +167,7 @@ def _split_title(text: str, today: date) -> tuple[str, str]:
 
 
 def _is_option(text: str, today: date) -> bool:
-    return {"day", "time"} <= day_and_time(text, today=today, near=today).keys()
+    return "day" in day_and_time(text, today=today, near=today)
 
 
 def with_suggestions(

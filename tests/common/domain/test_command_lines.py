@@ -84,6 +84,12 @@ def test_line_is_answered_as_plain_words(typed, expected):
     assert read(typed).request == expected
 
 
+def test_question_for_the_group_stays_a_question():
+    first, *_ = read_sentence("ask the group if we should invite Oslo").choices
+
+    assert first.invocation.line == "/sig ask whether we should invite Oslo"
+
+
 @pytest.mark.parametrize(("typed", "expected"), cases("means"))
 def test_sentence_is_understood(typed, expected):
     assert not typed.startswith("/") or read(typed).subcommand is None
