@@ -304,9 +304,29 @@ def digests(db):
         yield "replan_digests", sorted(recipient for (recipient,) in planned)
 
 
+def facts_in_sentences(_db):
+    module = old("bot.domain.practices.extraction.facts")
+    sections = old("bot.domain.practices.extraction.outline:sections_of")
+    labelled = sections("Start: 2019\nBudget: EUR 5000\nOrganisation: Fictional Labs")
+    for sentence in (
+        "Planned in 1999, the pilot ran from March 2020 to 2022.",
+        "We have offered it since 2021, with a budget of €2m (€1.5m from the EU).",
+        "It is run by the Example University Hospital under grant agreement no 123456.",
+        "The law changed in 2018, led by Ada Example. The budget rose from €1m to €2m.",
+    ):
+        for given in [], labelled:
+            funding = module.funding(given, [sentence], "EE")
+            yield "period", module.period(given, [sentence])
+            yield (
+                "funding",
+                funding and (funding.total, funding.currency, funding.grant),
+            )
+            yield "organisation", module.organisation(given, [sentence])
+
+
 PARTS = {
     "0.1": [first_release],
-    "0.2": [second_release, reminders, digests],
+    "0.2": [second_release, reminders, digests, facts_in_sentences],
     **released_calls_later.PARTS,
 }
 

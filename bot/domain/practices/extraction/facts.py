@@ -47,7 +47,7 @@ _WHOLE_BUDGET = re.compile(
 )
 _NUMBER = r"\d{1,13}(?:[ .,'\u2019]\d{3}(?!\d)){0,4}(?:[.,]\d\d?)?"
 _SCALE = r"(?: ?(?i:mil[a-zóõ]{0,8}|mio|mln|mrd|billion|thousand|tys|bn|m|k)\b\.?)?"
-_AMOUNT = re.compile(
+AMOUNT = re.compile(
     rf"(?:[€£$]|\b[A-Z]{{3}}) ?{_NUMBER}{_SCALE}"
     rf"|(?<![\w.,]){_NUMBER}{_SCALE} ?(?:d[e'i\u2019] ?)?(?:[€£$]|[^\W\d]{{2,8}}\b)"
 )
@@ -79,10 +79,7 @@ def read_date(text: str) -> str | None:
     return None
 
 
-def period(
-    sections: Sequence[TextSection],
-    prose: Sequence[str] = (),  # noqa: ARG001 - no longer searched
-) -> tuple[str | None, str | None]:
+def labelled_period(sections: Sequence[TextSection]) -> tuple[str | None, str | None]:
     """Return the start and the end."""
     periods = [*map(_period_of, sections)]
     start = next((start for start, _ in periods if start), None)
@@ -93,7 +90,7 @@ def period(
 
 def _period_of(section: TextSection) -> tuple[str | None, str | None]:
     line = next(labelled_values([section], "period", "start", "end"), "")
-    dates, shape = _dates(line)
+    dates, shape = dates_in(line)
     if _RANGE.fullmatch(shape):
         return dates[0], dates[1]
     if _ONLY_START.fullmatch(shape) or (shape, section.topic) == ("#", "start"):
@@ -103,7 +100,7 @@ def _period_of(section: TextSection) -> tuple[str | None, str | None]:
     return None, None
 
 
-def _dates(text: str) -> tuple[list[str], str]:
+def dates_in(text: str) -> tuple[list[str], str]:
     """Return each date at its own precision, and the text with # in their place."""
     dates = []
 
@@ -118,10 +115,8 @@ def _dates(text: str) -> tuple[list[str], str]:
     return dates, fold(shape).removesuffix(".")
 
 
-def funding(
-    sections: Sequence[TextSection],
-    prose: Sequence[str] = (),  # noqa: ARG001 - no longer searched
-    country: str | None = None,
+def labelled_funding(
+    sections: Sequence[TextSection], country: str | None
 ) -> Funding | None:
     """Return the budget, the EU's share, the programme and the grant number."""
     budgets = [s for s in sections if _WHOLE_BUDGET.search(fold(s.heading))]
@@ -146,7 +141,7 @@ def _amount(
     plain = [section for section in sections if not has_extra_words(section.heading)]
     for line in labelled_values(plain, topic):
         text = " ".join(_NO_CENTS.sub("", line).split()).removesuffix(".")
-        if _AMOUNT.fullmatch(text) and not _CENTS.search(text):
+        if AMOUNT.fullmatch(text) and not _CENTS.search(text):
             with suppress(ValueError):
                 amount, currencies = money.read(text, country)
                 if len(currencies) == 1:
@@ -154,10 +149,7 @@ def _amount(
     return None, None
 
 
-def organisation(
-    sections: Sequence[TextSection],
-    prose: Sequence[str] = (),  # noqa: ARG001 - no longer searched
-) -> str:
+def labelled_organisation(sections: Sequence[TextSection]) -> str:
     """Return the lead organisation; never a person or contact details."""
     for name in labelled_values(sections, "organisation"):
         is_personal = _PERSON.match(fold(name)) or contact_details(name)

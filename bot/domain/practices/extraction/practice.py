@@ -45,15 +45,15 @@ def practice_of(
     """Return the practice in a text's parts, or their facts with other ``sections``."""
     sections = sections or parts.sections
     country, place = places.find(parts.title, parts.sections)
-    start, end = facts.period(parts.sections)
+    start, end = facts.labelled_period(parts.sections)
     content = PracticeContent(
         title=parts.title,
-        organisation=facts.organisation(parts.sections),
+        organisation=facts.labelled_organisation(parts.sections),
         country=country,
         nuts_name=place,
         start=start,
         end=end,
-        funding=facts.funding(parts.sections, country=country),
+        funding=facts.labelled_funding(parts.sections, country),
         links=parts.links,
     )
     content, rest = _move_subtitle(content, sections)
