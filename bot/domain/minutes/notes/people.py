@@ -94,7 +94,7 @@ class NameRecogniser:
 
     def first_name(self, initial: str) -> str:
         """Return the only attendee's first name that begins with a letter, if any."""
-        names = [name for name in self._first_names if name[0] == initial.lower()]
+        names = [name for name in self._first_names if name[:1] == initial.lower()]
         return "" if names[1:] else "".join(names).title()
 
     def is_known(self, name: str) -> bool:
