@@ -144,10 +144,12 @@ _DUE_PERIOD = re.compile(
 )
 _MY_ACTIONS = re.compile(r"(?i)\bmy (?:open |overdue )?(?:action|task|to-?do)")
 _THIS_PERIOD = re.compile(r"\bthis (?:week|month|quarter|year)\b")
-_DAYS_OF_ONE_MONTH = re.compile(r"\b(\d\d?(?:, \d\d?)* (?:and|or) \d\d?) ([A-Z]\w+)")
+_DAYS_OF_ONE_MONTH = re.compile(
+    r"(?<![:.])\b(\d\d?(?:, \d\d?)* (?:and|or) \d\d?) ([A-Z]\w+)"
+)
 _POLL_SUBJECT = re.compile(
     r"(?i)\b(?:poll|dates?|days?) for (?:the|our|an?) (?!(?:next )?(?:meeting|call)\b)"
-    r"([^\W\d]+(?: [^\W\d]+){0,3}?)(?:[,:]| on) "
+    r"([^\W\d]+(?: [^\W\d]+){0,3}?)(?:[,:?]| on) "
 )
 _LENGTH = re.compile(
     r"^(?!.*\b(?:by|later|earlier|longer|shorter|more)\b)"
@@ -594,7 +596,7 @@ def _time_slots(
             times["when"] = _format_day((due or context.today) + duration)
     elif intent.name == "/meeting poll" and phrases[:1] != ["next week"]:
         first_day = re.search(
-            r"\b(\d\d?)(?:, \d\d?)* (?:and|or|to|-) \d\d? ([A-Z]\w+)", english
+            r"(?<![:.])\b(\d\d?)(?:, \d\d?)* (?:and|or|to|-) \d\d? ([A-Z]\w+)", english
         )
         start = [" ".join(first_day.groups())] if first_day else phrases[:1]
         times["since"] = _proposed_times(english, context) or _day(start, context)
@@ -604,6 +606,12 @@ def _time_slots(
     elif context and re.search(r"\blast year", english):
         times["year"] = str(context.today.year - 1)
     return times
+
+
+def offers_choice_of_times(line: str) -> bool:
+    """Whether a request lists days, each with a time, as alternatives."""
+    english = slots.in_english(line)
+    return " or " in english and bool(_proposed_times(english, None))
 
 
 def _with_poll_title(options: str, line: str) -> str:

@@ -26,6 +26,7 @@ from bot.intents.context import (
     VOTE_REQUEST,
     Context,
     describe_section,
+    offers_choice_of_times,
     read_slots,
 )
 from bot.intents.slots import REFERENCE, find_dates, in_english
@@ -425,7 +426,7 @@ def _classify(line: str, catalogue: Catalogue, context: Context | None) -> Recog
         )
         predictions = [Prediction(name, 1.0)]
     else:
-        predictions = _predict(line, possible, intents)
+        predictions = _as_poll(line, _predict(line, possible, intents))
     predictions = [
         p for p in predictions if not _is_denied(intents.get(p.intent), line)
     ]
@@ -489,6 +490,14 @@ def _keywords(initial: str) -> list[str]:
         if word.startswith(initial) and word in model.weights
     }
     return sorted(influence, key=lambda word: (-influence[word], word))
+
+
+def _as_poll(line: str, predictions: list[Prediction]) -> list[Prediction]:
+    """Take a request to schedule one of several times for a date poll."""
+    is_scheduling = predictions and predictions[0].intent == "/meeting schedule"
+    if is_scheduling and offers_choice_of_times(line):
+        return [Prediction("/meeting poll", 1.0)]
+    return predictions
 
 
 def _predict(

@@ -3,9 +3,10 @@
 This only avoids dead ends: the use case checks again when the command is run.
 """
 
+from collections.abc import Sequence
 from dataclasses import replace
 
-from bot.domain.actions import ActionItem
+from bot.domain.actions import ActionView
 from bot.domain.actions.lists import ActionFilter
 from bot.domain.common.errors import (
     ConvenorError,
@@ -25,9 +26,16 @@ def with_open_actions(request: Request, context: Context) -> Context:
     clock = request.deps.clock
     if not request.caller.may(clock, Permission.WORK_ACTION):
         return context
-    mine = _open_actions(request, is_mine=True)
+    actor = request.caller.actor
+    views = _open_actions(request, is_mine=False)
+    mine = [view.action for view in _open_actions(request, is_mine=True)]
+    if actor.speaks_for != actor.cluster_id:
+        # They mean their cluster's, and are then told that they await confirmation.
+        copies = (each for view in views for each in view.copies or (view,))
+        ours = (each.action for each in copies if actor.cluster_id in each.clusters)
+        mine += [action for action in ours if action.is_open]
     own = {action.ref: action.title for action in mine}
-    visible = _open_actions(request, is_mine=False)
+    visible = [view.action for view in views]
     others = {action.ref: action.title for action in visible}
     # "One more week" for an overdue action counts from today.
     due_dates = {
@@ -41,10 +49,9 @@ def with_open_actions(request: Request, context: Context) -> Context:
     return replace(context, own_actions=own, other_actions=others)
 
 
-def _open_actions(request: Request, *, is_mine: bool) -> list[ActionItem]:
+def _open_actions(request: Request, *, is_mine: bool) -> Sequence[ActionView]:
     filters = ActionFilter(is_mine=is_mine)
-    listing = request.read(action_queries.list_actions, filters=filters)
-    return [view.action for view in listing.actions]
+    return request.read(action_queries.list_actions, filters=filters).actions
 
 
 def similar_titles(request: Request, text: str) -> dict[str, str]:

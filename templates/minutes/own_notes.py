@@ -15,6 +15,10 @@ from templates.minutes.markdown import editable
 _NOTES = "\n## Notes\n\n"
 _TITLE_WORDS = "notes minutes meeting call recap monthly of the from on"
 _ROLL = rf"\W*(?:{vocabulary.PRESENT}|{vocabulary.ABSENT})\W*:\W*\w.*"
+_GREETING = re.compile(
+    r"(?:hi|hello|dear)(?: all| everyone| colleagues| members)?[,!]? *"
+)
+_SIGNATURE = rf"\n{vocabulary.SIGN_OFF},?(?: *\n\w+(?: \w+)?)? *(?=\n*$|\n+## )"
 _NUMBERED = re.compile(r"\d{1,2}[.)] ")
 # A recap that has lost its bullets: "Grid Fees: They rose."
 _LABELLED = re.compile(r"[A-Z][\w -]{2,50}: [A-Z].*\.")
@@ -25,19 +29,19 @@ _BRIEF_TOPIC = re.compile(r"[A-Z]\w+(?: \w+)?(?<!ed)(?<!done)(?<! ok)")
 
 
 def with_layout(text: str, meeting: Meeting) -> str:
-    """Drop the notes' own title, move their attendance up, and mark their headings."""
+    """Drop a title, greeting and signature, move attendance up, and mark headings."""
     head, separator, notes = text.partition(_NOTES)
     if not separator:
         return text
     attendance = attendance_of(head + separator)
     known = _title_words(head, meeting)
-    lines = notes.split("\n")
+    lines = _without_signature(notes).split("\n")
     roll = []
     while lines:
         line = fold_aligned(html.unescape(lines[0]))
         if attendance and vocabulary.pattern(_ROLL).fullmatch(line):
             roll.append(lines[0].strip())
-        elif lines[0] and not _is_title(line, known):
+        elif lines[0] and not (_is_title(line, known) or _GREETING.fullmatch(line)):
             break
         del lines[0]
     if roll:
@@ -49,6 +53,12 @@ def with_layout(text: str, meeting: Meeting) -> str:
         lines = [*_with_headings(lines, agenda | OTHER_BUSINESS)]
     notes = re.sub(r" *\n{2,}", "\n\n", "\n".join(lines)).strip()
     return head + separator + notes if notes else head
+
+
+def _without_signature(notes: str) -> str:
+    """Remove "Kind regards" and a name from the end of notes."""
+    end = vocabulary.pattern(_SIGNATURE).search(fold_aligned(notes))
+    return notes[: end.start()] + notes[end.end() :] if end else notes
 
 
 def _is_title(line: str, known: set[str]) -> bool:

@@ -124,6 +124,7 @@ def preview(view: NotesPreview, *, at: int = 0) -> Post:
         _head(draft),
         preview_list.asked(view, page),
         None if page.start else (routine.review(view), routine.next_meeting(view)),
+        None if page.start else routine.skipped_meeting(view),
         None if draft.is_edit else section(meeting, change),
         "\n".join(_attendance(view)) if draft.has_edited_attendance else None,
         (_question(view), _readings(view)) if draft.readings else None,

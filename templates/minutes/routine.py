@@ -14,7 +14,7 @@ from bot.domain.minutes.notes.prose import (
     skips_other_month,
 )
 from bot.domain.scheduling.typed_details import read_details
-from templates.common.messages import Content, button, row
+from templates.common.messages import Content, button, row, section
 from templates.common.options import option
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import long_date
@@ -81,6 +81,19 @@ def next_meeting(view: NotesPreview) -> Iterator[Content]:
                 f"Cancel {meeting.ref}", CANCEL_NEXT, item_ref(view, meeting.number)
             ),
         )
+
+
+def skipped_meeting(view: NotesPreview) -> Iterator[Content]:
+    """Offer to cancel a later meeting that the notes call off."""
+    meeting = view.skipped
+    if meeting is None or view.is_locked or not view.may_schedule:
+        return
+    day = long_date(meeting.starts_local.date())
+    yield section(
+        f":grey_question: *{meeting.ref} on {day} is still scheduled.* Your notes say "
+        "that there's no meeting in that month.",
+        button(f"Cancel {meeting.ref}", CANCEL_NEXT, item_ref(view, meeting.number)),
+    )
 
 
 def _is_as_noted(meeting: Meeting, draft: NotesDraft) -> bool:

@@ -5,6 +5,7 @@ import pytest
 from templates.common import forms
 from templates.common.forms import read_values
 
+from life.people import SlackPerson
 from life.rules import membership
 
 pytestmark = pytest.mark.extended
@@ -208,6 +209,14 @@ def test_poll_on_days_alone_takes_its_title(group):
 
     values = read_values(chair.client.view)
     assert (values["title"], values["day_2"]) == ("EHDS workshop", "2026-12-17")
+
+
+def test_unconfirmed_member_is_told_why_they_cannot_report(group):
+    group.chair.type("/action all clusters to send a company case").press("Save.*")
+    newcomer = SlackPerson(group)
+    newcomer.type("/practice mine").submit(cluster="Nordic Medtech")
+
+    assert "has confirmed" in newcomer.say("sent our company case today").last.reply
 
 
 def test_offer_to_take_an_owned_action_shows_it(group):

@@ -62,6 +62,12 @@ _TALK = re.compile(
     r"(?i)\b(?:discussed|mentioned|proposed|suggested|offered|said|told|noted|explained"
     r"|wanted|liked|thought|reminded|raised|talked about|went through)\b"
 )
+_FINDINGS = re.compile(
+    r"(\b(?:presented|showed) [^:.]+): (?!it\b|only |not |still )[^.]+"
+)
+_ENQUIRY = "^(?:contact|ask|call|talk|speak|approach)"
+_REPLY = re.compile(r", they (?:are|were|like|said|want|have) [^.]+")
+_IS_LIVE = re.compile(r"\b(?:is|are) (?:now )?(online|live|ready)\b")
 _GOES_ON = f"{signals.CHANGE}|still|yet"
 _WORD = re.compile(r"\w+")
 
@@ -85,6 +91,7 @@ def states_progress(text: str) -> bool:
 
 def progress_of(report: str, task: str, *, is_listed: bool) -> Progress:
     """Return how a task stands; ``is_listed`` if the report is in a list of actions."""
+    report = _without_content(report, task)
     sentences = split_statements(report)
     firm = [each for each in sentences if not signals.is_doubtful(each)]
     if any(_drops(each, task) for each in firm):
@@ -101,6 +108,14 @@ def progress_of(report: str, task: str, *, is_listed: bool) -> Progress:
     return _extent_of(report, task, is_listed=is_listed)
 
 
+def _without_content(report: str, task: str) -> str:
+    """Leave out what a talk or an enquiry found, which says nothing about progress."""
+    report = _FINDINGS.sub(r"\1", report)
+    is_open = mentions(f"{_UNFINISHED}|next (?:week|month)", report)
+    is_answered = mentions(_ENQUIRY, task) and not is_open
+    return _REPLY.sub("", report) if is_answered else report
+
+
 def is_unfinished(report: str) -> bool:
     """Whether a report has any sign that its work is not complete."""
     has_setback = mentions(_SETBACK, _first_status(report))
@@ -111,6 +126,7 @@ def is_unfinished(report: str) -> bool:
 def _without_words_of(task: str, report: str) -> str:
     """Mask a task's own words, so that an "open letter" doesn't count as open."""
     own = set(_WORD.findall(task.lower())[1:]) - vocabulary.FILLERS
+    own -= set(_IS_LIVE.findall(report))
     return _WORD.sub(lambda w: "something" if w[0].lower() in own else w[0], report)
 
 
@@ -131,7 +147,7 @@ def _extent_of(report: str, task: str, *, is_listed: bool) -> Progress:
     parts = (stems(status) - stems(task)) & stems(_PARTS)
     if parts or _is_partial(status, task) or may_decide(status):
         return Progress.UNCLEAR
-    has_result = mentions(f"{_results_of(task)}|closed|ok", report)
+    has_result = mentions(f"{results_of(task)}|closed|ok", report)
     is_named = bool(stems(report) & main_stems(task))
     is_plain = has_result and is_named and not signals.is_doubtful(report)
     if is_listed and is_plain and not _has_steps(task):
@@ -182,7 +198,7 @@ def _states_result(clause: str, task: str) -> bool:
     """Whether a clause has only a task's words and its result: "The page is live"."""
     stated = re.fullmatch(
         r"(?i)\W*(?:(?:\w+ )?(?:has )?finished (.+?)"
-        rf"|(?:both )?(.+?){_IS} (?:{_results_of(task)})(?: (?:on|last) .+)?)\W*",
+        rf"|(?:both )?(.+?){_IS} (?:{results_of(task)})(?: (?:on|last) .+)?)\W*",
         clause,
     )
     if stated is None or _has_steps(task):
@@ -190,7 +206,7 @@ def _states_result(clause: str, task: str) -> bool:
     return _names(stated[1] or stated[2], task)
 
 
-def _results_of(task: str) -> str:
+def results_of(task: str) -> str:
     """Return a pattern for the words that say that a task is finished."""
     verb = task.partition(" ")[0].lower()
     irregular = [past for past, base in vocabulary.IRREGULAR.items() if base == verb]

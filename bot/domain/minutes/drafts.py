@@ -563,7 +563,8 @@ class NotesPreview:
     that the text of the minutes was edited after the last notes, and
     ``has_withdrawn_edits`` that withdrawn minutes had been. Posted minutes go to
     ``email_members``; ``email_guests``, by key, can be ticked. ``following`` is the
-    meeting that the minutes will announce.
+    meeting that the minutes will announce, and ``skipped`` a later one that the notes
+    call off.
     """
 
     sig_id: int
@@ -584,6 +585,7 @@ class NotesPreview:
     email_members: tuple[Person, ...] = ()
     email_guests: Mapping[str, Person] = field(default_factory=dict)
     following: Meeting | None = None
+    skipped: Meeting | None = None
     guests: Mapping[str, str] = field(default_factory=dict)
     skips_meeting: bool = False
     may_schedule: bool = False

@@ -4,7 +4,7 @@ import re
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 
-from bot.domain.minutes.completion import Progress, is_unfinished
+from bot.domain.minutes.completion import Progress, is_unfinished, results_of
 from bot.domain.minutes.corrections import action_values
 from bot.domain.minutes.history import History
 from bot.domain.minutes.notes import signals
@@ -14,20 +14,19 @@ from bot.domain.minutes.reports import Report
 _NAME = r"(?:[A-ZÀ-Þ][\w-]*(?: [A-ZÀ-Þ][\w-]*){0,3}|me\b)"
 _AND = r",? and |, | & "
 _NAMES = rf"\b({_NAME}(?:(?:{_AND}){_NAME}){{0,15}})"
+_AUXILIARIES = r"(?: (?:ha(?:s|ve)|is|are|already|now|both|also|all|finally)){0,3}"
 _DELIVERED = (
-    r" (?:ha(?:s|ve) |is |are )?(?:already |now |both )?"
-    r"(?:sent|delivered|submitted|returned|uploaded|filled|shared|replied|answered"
-    r"|did (?:it|so|this|theirs?|his|hers?)|done|finished|completed)\b"
+    "sent|delivered|submitted|returned|uploaded|filled|shared|replied|answered"
+    "|did (?:it|so|this|theirs?|his|hers?)"
 )
-_SENDERS = re.compile(
-    rf"{_NAMES}{_DELIVERED}[^,.;]*"
-    rf"|(?i:\b(?:received|got|came|done))\b[^,.;]{{0,60}}? (?:from|by) {_NAMES}"
+_RECEIVED = rf"(?i:\b(?:received|got|came|done))\b[^,.;]{{0,60}}? (?:from|by) {_NAMES}"
+_EVERYONE = r"\b(?i:everyone|everybody|all(?: \w+){0,2})"
+_THE_REST = r"\b[Tt]he (?:rest|others|(?:remaining|other|last)(?: \w+){1,2}?)"
+_ALL_IN = (
+    "(?:(?:have|got|received) (?:them )?all|all (?:are )?(?:in|received))(?! [a-z])"
 )
-_EVERYONE = re.compile(rf"\b(?i:everyone|everybody|all(?: \w+){{0,2}}){_DELIVERED}")
-_EXCEPTIONS = re.compile(
-    rf"{_EVERYONE.pattern}[^.;]{{0,60}}? (?:except(?: for)?|apart from) {_NAMES}"
-    rf"|\b[Oo]nly {_NAMES} (?:is |are )?(?:still )?missing"
-)
+_EXCEPT = rf"[^.;]{{0,60}}? (?:except(?: for)?|apart from) {_NAMES}"
+_MISSING = rf"\b[Oo]nly {_NAMES} (?:is |are )?(?:still )?missing"
 _SOMETHING_ELSE = "reminder|apolog(?:y|ies)|questions?(?= about| on)"
 _MAX_REPORT = 1000
 
@@ -63,18 +62,24 @@ def _finished(
 ) -> set[str]:
     """Return the keys of the clusters that are said to have finished."""
     text = report.text[:_MAX_REPORT]
+    results = results_of(report.action.outcome.text)
+    did = rf"{_AUXILIARIES} (?:{_DELIVERED}|{results})\b"
 
     def clusters_in(match: re.Match[str]) -> set[str]:
         names = re.split(_AND, match[1] or match[2])
         keys = (key_of(name.removeprefix("Only ")) for name in names)
         return {history.cluster_of.get(key, "") for key in keys}
 
-    if exceptions := _EXCEPTIONS.search(text):
+    if exceptions := re.search(f"{_EVERYONE}{did}{_EXCEPT}|{_MISSING}", text):
         missing = clusters_in(exceptions)
         return set() if "" in missing else set(history.clusters) - missing
-    if _EVERYONE.search(text) and not is_unfinished(text):
+    # Once the rest have finished, everyone has.
+    whole = re.sub(f"{_THE_REST}(?={did})", "everyone", text)
+    is_all = re.search(f"{_EVERYONE}{did}", whole) or mentions(_ALL_IN, text)
+    if is_all and not is_unfinished(whole):
         return set(history.clusters)
-    firm = (match for match in _SENDERS.finditer(text) if _is_firm(match[0]))
+    clauses = re.finditer(f"{_NAMES}{did}[^,.;]*|{_RECEIVED}", text)
+    firm = (match for match in clauses if _is_firm(match[0]))
     return {key for match in firm for key in clusters_in(match) if key}
 
 

@@ -66,6 +66,7 @@ def test_partial_progress_does_not_finish_a_task(task, sentence, is_finished):
     assert completion._finishes(sentence, task) == is_finished
 
 
+_CALL = "Contact the bank"
 _GUIDE = "Write the guide for hospitals"
 
 
@@ -84,6 +85,14 @@ _GUIDE = "Write the guide for hospitals"
         (_GUIDE, "The guide is handed to Piet.", "OPEN"),
         (_GUIDE, "Anna showed the guide. It covers missing data.", "PROBABLY_DONE"),
         (_GUIDE, "Anna has begun the guide.", "OPEN"),
+        (_GUIDE, "Anna showed the guide: 64% could not find staff.", "PROBABLY_DONE"),
+        (_GUIDE, "Anna wrote the guide: 60% so far.", "UNCLEAR"),
+        (_GUIDE, "Anna showed the guide: it is not yet complete.", "OPEN"),
+        ("Put the survey online", "survey is online since May.", "PROBABLY_DONE"),
+        ("Put the survey online", "The survey is not online.", "OPEN"),
+        (_CALL, "Jo talked with the bank, they like it but pay less.", "PROBABLY_DONE"),
+        (_CALL, "Jo called the bank, but nobody answered.", "OPEN"),
+        (_CALL, "Jo called the bank, they are away but reply next week.", "OPEN"),
         (_GUIDE, "The guide was held over.", "OPEN"),
         (_GUIDE, "For the guide we gave Anna until 3 May.", "OPEN"),
         (_GUIDE, "Anna has the guide on her desk.", "OPEN"),

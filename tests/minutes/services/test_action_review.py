@@ -303,6 +303,13 @@ def test_sentence_in_the_present_tense_is_offered_unless_it_only_tells(group):
         "We extend the call to 31 May.": ["We extend the call to 31 May"],
         "From now on, meetings are online.": ["From now on, meetings are online"],
         "Piet explains the fees.": [],
+        "Piet: graduates leave Porto for jobs abroad": [],
+        "Piet: sends the list": ["Sends the list"],
+        "Piet's evening school had 42 participants": [],
+        "Could each cluster please send a photo?": ["Send a photo"],
+        "Please send a photo.": ["Send a photo"],
+        "Please find the notes below.": [],
+        "Please note that the room has changed.": [],
         "Piet should have called the printer.": [],
         "Piet keeps at it.": [],
         "So, I will leave the cluster in May.": [],
@@ -398,6 +405,36 @@ def test_own_task_in_a_list_belongs_to_the_sender(group):
     assert (item.text, item.owners) == ("Order the lunch", ("T0PLAYGROUND.UCHAIR",))
 
 
+def test_request_to_everyone_is_a_task_for_all_clusters(group):
+    for opening in ("Could each cluster please", "Can you all", "Would everyone"):
+        (item,) = group.preview(2, f"{opening} send a photo by 28 May?").draft.items
+        assert (item.text, item.owners) == ("Send a photo", ("*",)), opening
+        assert item.due == date(2027, 5, 28)
+
+
+def test_me_as_an_owner_is_the_sender(group):
+    for line in ("me: order lunch", "order lunch (me)", "order lunch - me"):
+        (item,) = group.preview(2, f"To do\n- {line}").draft.items
+        assert (item.text, item.owners) == ("Order lunch", ("T0PLAYGROUND.UCHAIR",))
+    (item,) = group.preview(2, "To do\n- me and Piet to order lunch").draft.items
+    assert len(item.owners) == 2
+
+
+def test_everyone_is_present_if_the_notes_open_with_it(group):
+    cases = {
+        "meeting 12 february, all 2 was there": 2,
+        "Everyone was there.": 2,
+        "All 3 were there.": 0,
+        "Photos: all there.": 0,
+        "All links are there.": 0,
+        "Everyone was there except Quentin.": 0,
+        f"{'We talked. ' * 30}The fair was good. Everyone was there.": 0,
+    }
+    for text, clusters in cases.items():
+        attendance = group.preview(2, f"{text}\nDecision: Buy a van").draft.attendance
+        assert len(attendance.present) == clusters, text
+
+
 def test_everyone_is_expected_if_the_notes_say_so(group):
     cases = {
         "All three were there.": 2,
@@ -422,6 +459,13 @@ def test_report_on_a_task_for_all_suggests_the_clusters_that_have_finished(group
         "Dock photos: all in, only Anna is still missing.": piets,
         "Anna and Piet sent their dock photos.": [(7, 8)],
         "All clusters have sent their dock photos.": [(7, 8)],
+        "Anna and Piet also sent now the dock photos.": [(7, 8)],
+        "The remaining clusters have now sent their dock photos too.": [(7, 8)],
+        "Dock photos: the last ones came, so we have all.": [(7, 8)],
+        "Dock photos: all received.": [(7, 8)],
+        "Dock photos: the rest have not sent them.": [],
+        "Dock photos: the remaining clusters will send them.": [],
+        "Dock photos: we have all but one.": [],
         "Everyone sent the dock photos except Quentin.": [],
         "Not everyone sent the dock photos.": [],
         "Anna did not send the dock photos.": [],
@@ -435,6 +479,17 @@ def test_report_on_a_task_for_all_suggests_the_clusters_that_have_finished(group
 
         assert [item.numbers for item in draft.overlooked.values()] == suggested, text
         assert not any(item.selected for item in draft.to_review), text
+
+
+def test_share_of_a_task_is_reported_with_the_tasks_own_verb(group):
+    group.save(2, "Action: All to promote the survey in their newsletters")
+    cases = {
+        "Anna has promoted the survey in her newsletter.": [(8,)],
+        "The others have now promoted the survey in their newsletters too.": [(7, 8)],
+    }
+    for text, suggested in cases.items():
+        overlooked = group.preview(3, text).draft.overlooked
+        assert [item.numbers for item in overlooked.values()] == suggested, text
 
 
 def test_clusters_that_have_not_finished_get_the_new_date(group):

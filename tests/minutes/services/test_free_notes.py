@@ -28,7 +28,7 @@ LIMITS = {
     "tuning": {
         "whole meeting": 70,
         "done": 43,
-        "task": 30,
+        "task": 28,
         "extra": 24,
         "decision": 20,
         "new date": 18,

@@ -27,6 +27,20 @@ def test_title_and_attendance_are_not_repeated_under_notes(group):
     assert "Guest: Jo" in head.partition("### By name")[2]
 
 
+def test_greeting_and_signature_of_an_email_are_not_printed(group):
+    text = printed(group, "Dear all,\n\nIt rained.\n\nKind regards\nZora")
+
+    assert text.split("## Notes\n\n")[1].startswith("It rained.")
+    assert "regards" not in text
+    assert "Zora" not in text.partition("## Notes")[2]
+
+
+def test_text_below_a_signature_stays(group):
+    text = printed(group, "It rained.\n\nBest\nZora\nThe room is booked.")
+
+    assert "The room is booked." in text
+
+
 @pytest.mark.parametrize(
     "line",
     ["Notes by Anna", "Meeting in Porto", "Guest: Jo", "Figures", "Καλημέρα", "🎉"],

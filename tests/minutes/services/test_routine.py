@@ -318,6 +318,15 @@ def test_next_meeting_is_a_question_if_the_notes_may_change_it(group):
         assert ("Is M-3 on 12 March 2027 the next" in preview) == is_asked, text
 
 
+def test_later_meeting_that_the_notes_skip_can_be_cancelled(group):
+    for text, is_offered in {
+        "No meeting in April.": True,
+        "No meeting in May.": False,
+    }.items():
+        preview = shown(group.preview(2, NOTES + text))
+        assert ("Cancel M-4" in preview) == is_offered, text
+
+
 def test_notes_without_an_agenda_are_not_other_business(group):
     stored.delete(group.database, "agenda_item")
     group.save(2, after(filled_in(group), "Notes", "We compared the halls."))

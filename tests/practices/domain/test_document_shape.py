@@ -166,6 +166,24 @@ def test_covering_note_is_left_out_and_reported(greeting):
     assert omitted_credits(text) == [" ".join(greeting.split())]
 
 
+@pytest.mark.parametrize(
+    "opening", ["Here is a practice from us:", "This is our good practice:"]
+)
+def test_announcement_before_a_title_is_left_out(opening):
+    content = extract_practice(f"{opening} Night nurses\n\n{BODY}")
+
+    assert (content.title, content.description) == ("Night nurses", BODY)
+
+
+def test_text_after_a_label_begins_with_a_capital():
+    content = extract_practice(
+        "Night nurses\nProblem: few nurses\nWhat we did: a rota\nResults: eHealth won"
+    )
+
+    assert (content.problem, content.description) == ("Few nurses", "A rota")
+    assert content.evidence == "eHealth won"
+
+
 @pytest.mark.parametrize("opening", ["Hi, we cut calls by 28%.", "Hello Nurse"])
 def test_greeting_with_content_is_kept(opening):
     assert opening in str(extract_practice(f"{opening}\n\n{BODY}"))

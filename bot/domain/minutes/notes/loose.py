@@ -11,7 +11,12 @@ from bot.domain.minutes.notes.vocabulary import mentions
 
 _ADVERBS = r"(?:(?:also|now|then|therefore|first|instead|just|all|still|myself) )*"
 _REQUEST = ", (?:(?:could|can) you|please)"
-_QUESTION = re.compile(r"^(?:Can|Could) ([A-ZÀ-Þ]\w+) ")
+_QUESTION = re.compile(r"^(?:Can|Could) ([A-ZÀ-Þ]\w+) (?:please )?")
+_QUESTION_TO_ALL = re.compile(
+    r"(?:Can|Could|Would) (?:(?:each|every) (?:cluster|member|one of you|of you)"
+    r"|every(?:one|body)|you all|all(?: clusters| members| of you)?) (?:please )?(.+)"
+)
+_PLEASE = re.compile(r"Please,? (?!find|note|see|let me know|be |do not|don.t)(.+)")
 _BE = r"(?:['\u2019][sm]| is| am| are)"
 _WILL = (
     rf"['\u2019]ll|{_BE} {_ADVERBS}going to|{_REQUEST}"
@@ -34,7 +39,7 @@ _NO_VERB = any_of(rf"""{"|".join(sorted(vocabulary.FILLERS))}, {signals.PAST},
 _NO_UNDERTAKING = (
     f"^(?:{vocabulary.NOT_A_TASK}|{vocabulary.HEDGE}|say|admit|have {signals.PAST})"
 )
-_IS_STATEMENT = f"is|are|was|were|ha(?:s|ve)|{signals.PAST}"
+_IS_STATEMENT = f"is|are|was|were|ha(?:s|ve|d)|{signals.PAST}"
 # The sentence says who carries on with something, which is no new task.
 _REFERS_BACK = r"^\w+ (?:on |with )?(?:it|this|that|them|so|you)(?! week| month)"
 _THIRD_PERSON = re.compile(r"(?<=[^aeiou])ies$|(?:(?<=[cs]h)|(?<=ss)|(?<=[ox]))es$|s$")
@@ -56,6 +61,10 @@ _DECIDES = any_of(r"""we(?:.re| are) (?:not )?going (?:to|with|for|ahead),
 
 def find_task(sentence: str, people: NameRecogniser) -> str:
     """Reword "Anna books the room" as "Anna will book the room"; else return ""."""
+    if request := _QUESTION_TO_ALL.match(sentence):
+        return f"All will {request[1].partition('?')[0]}"
+    if (request := _PLEASE.match(sentence)) and starts_with_verb(request[1]):
+        return request[1]
     for match in _TASK.finditer(_QUESTION.sub(r"\1 will ", sentence)):
         name = match["owner"].title() if match["owner"].islower() else match["owner"]
         is_author = name in {"I", "Me"}
@@ -86,7 +95,8 @@ def _is_initial(match: re.Match[str]) -> bool:
 
 def is_request(sentence: str) -> bool:
     """Whether a question is like "Anna, could you book the room?"."""
-    return bool(re.search(_REQUEST, sentence) or _QUESTION.match(sentence))
+    is_question = _QUESTION.match(sentence) or _QUESTION_TO_ALL.match(sentence)
+    return bool(is_question or re.search(_REQUEST, sentence))
 
 
 def _task_in(match: re.Match[str], *, is_plural: bool) -> str:
@@ -94,17 +104,27 @@ def _task_in(match: re.Match[str], *, is_plural: bool) -> str:
     if match["noun"] or match["future"]:
         return "" if mentions(_NO_UNDERTAKING, task) else task
     if match["continuous"]:
-        return task if mentions(_CONTINUOUS, task) else ""
+        # "Anna's training course had…" is a possessive.
+        is_possessive = match["continuous"][1:] == "s" and mentions(_IS_STATEMENT, task)
+        return task if mentions(_CONTINUOUS, task) and not is_possessive else ""
     if not _is_doing(task):
         return ""
     if match["label"]:
-        is_task = starts_with_verb(task) or not mentions(_IS_STATEMENT, task)
-        return task if is_task else ""
+        return task if _is_labelled_task(task) else ""
     verb, _, rest = task.partition(" ")
     if is_plural == verb.endswith("s"):
         return ""
     base = _THIRD_PERSON.sub(lambda ending: "y" if ending[0] == "ies" else "", verb)
     return f"{base} {rest}"
+
+
+def _is_labelled_task(text: str) -> bool:
+    """Whether the words after a name and a colon are a task, rather than a remark."""
+    first = text.partition(" ")[0]
+    if starts_with_verb(text) or starts_with_verb(first.removesuffix("s")):
+        return True
+    is_plural_noun = first.endswith("s") and not first.endswith("ss")
+    return not (is_plural_noun or mentions(_IS_STATEMENT, text))
 
 
 def may_decide(sentence: str) -> bool:

@@ -35,6 +35,7 @@ _FIRST_PERSON = re.compile(
 )
 _AND_I = re.compile(r"(?<= and )I(?: will|['\u2019]ll)(?= )")
 _ME = re.compile(r"(?<=[a-z] )me(?![\w-])")
+_MYSELF = re.compile(r"(?:^|(?<=, )|(?<= and ))(?:[Mm]e|[Mm]yself)(?=$|, | and )")
 _MAX_NAME_WORDS = 5
 
 
@@ -137,6 +138,8 @@ class NameRecogniser:
         ``is_certain`` means that a label or column identifies the text as owners.
         """
         text = text.strip(EDGES + ".[]")
+        if self.author:
+            text = _MYSELF.sub(lambda _: self.author, text)
         if len(text) > MAX_NAME or pattern(vocabulary.NOTHING).fullmatch(
             fold_aligned(text)
         ):

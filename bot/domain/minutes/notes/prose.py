@@ -67,7 +67,8 @@ _SPEAKER = re.compile(
     r"|highlighted|emphasi[sz]ed|outlined|pointed out|walked through)\b"
 )
 _ALL_PRESENT = re.compile(
-    r"(?im)(?:^|[.,:(] ?)(?:everyone|everybody|all(?: \w+)?(?: of us| clusters)?)"
+    r"(?im)(?:^|[.,:(] ?)"
+    r"(?:everyone|everybody|all(?: (?P<count>\w+))??(?: of us| clusters| members)?)"
     r" (?:was |were |is |are )?(?:present|there|here|came|attended)"
     r"(?:,? (?:except|but|apart from) (?P<absent>[^.;\n]+)|(?=[.,;)!]|$))"
 )
@@ -279,6 +280,12 @@ def find_meeting_change(text: str) -> str:
     return ""
 
 
+def find_skipped_month(text: str) -> str:
+    """Return the month of "No meeting in August", if notes end with such words."""
+    match = _NO_MEETING_IN.search(find_meeting_change(text))
+    return match[0].rpartition(" ")[2].title() if match else ""
+
+
 def skips_other_month(change: str, day: date) -> bool:
     """Whether a sentence such as "No meeting in August" leaves this day as it is."""
     month = _NO_MEETING_IN.search(change)
@@ -293,6 +300,15 @@ def find_all_present(text: str) -> list[str] | None:
     if match is None:
         return None
     return re.findall(r"[A-ZÀ-Þ]\w+(?: [A-ZÀ-Þ]\w+)*", match["absent"] or "")
+
+
+def opens_with_all_present(text: str, clusters: int) -> bool:
+    """Whether notes begin by saying that all these clusters came, beyond doubt."""
+    match = _ALL_PRESENT.search(text[:_OPENING_TEXT])
+    if match is None or match.start() > _MAX_TOPIC or match["absent"]:
+        return False
+    # After a colon, it may be about anything: "Photos: all there".
+    return match["count"] in {None, str(clusters)} and not match[0].startswith(":")
 
 
 def find_speakers(text: str) -> list[str]:

@@ -53,6 +53,15 @@ class TextSection:
         """Return only the text under the heading."""
         return TextSection(lines=self.lines, subheadings=self.subheadings)
 
+    def without_label(self) -> "TextSection":
+        """Return only the text, which gets a capital if it went on from its label."""
+        first, *others = self.lines or [""]
+        word = first.partition(" ")[0]
+        if self.level or not (self.heading and word.isalpha() and word.islower()):
+            return self.without_heading()
+        lines = [first[0].upper() + first[1:], *others]
+        return replace(self.without_heading(), lines=lines)
+
     def with_label_above(self) -> "TextSection":
         """Return the section with its label on a line of its own."""
         return self if self.level else replace(self, level=_UNMARKED, gap="\n\n")

@@ -133,7 +133,7 @@ def _move_parts(
             content, sections = _move_section(content, name, sections)
     parts = [] if content.problem else _problem_sections(sections)
     rest = [section for section in sections if section not in parts]
-    moved = _with_text(content, "problem", [part.without_heading() for part in parts])
+    moved = _with_text(content, "problem", [part.without_label() for part in parts])
     fits = len(readable_text(moved, "problem")) <= LIMITS["problem"]
     if parts and fits and any(section.body for section in rest):
         return moved, rest
@@ -173,7 +173,7 @@ def _move_section(
             continue  # further reading
         if name not in FORMATTABLE and has_structure([section.without_heading()]):
             continue
-        moved = _with_text(content, name, [section.without_heading()])
+        moved = _with_text(content, name, [section.without_label()])
         if len(readable_text(moved, name)) <= LIMITS[name]:
             return moved, [other for other in sections if other is not section]
     return content, sections
@@ -236,7 +236,7 @@ def _without_announcements(sections: Sequence[TextSection]) -> Sequence[TextSect
         del parts[-1]
     for index, section in enumerate(parts):
         if section.topic in {"what", "kind"} and not has_extra_words(section.heading):
-            parts[index] = section.without_heading()
+            parts[index] = section.without_label()
         if parts[index].text:
             break
     return parts if as_text(parts) else sections

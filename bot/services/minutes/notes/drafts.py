@@ -28,6 +28,7 @@ from bot.domain.minutes.notes.actions import ActionReader
 from bot.domain.minutes.notes.parser import sentences_of
 from bot.domain.minutes.notes.parts import split_meetings
 from bot.domain.minutes.notes.people import NameRecogniser
+from bot.domain.minutes.notes.prose import find_skipped_month
 from bot.domain.minutes.questions import with_owner
 from bot.services.actions import common as action_common
 from bot.services.group import owners
@@ -56,6 +57,7 @@ _GONE = ErrorMessage(
     "more than 100 days old. Use /meeting minutes to see the minutes.",
     next_step="/meeting minutes",
 )
+_ELEVEN_MONTHS = timedelta(days=330)
 _FORWARD_LIFETIME = timedelta(days=14)
 
 
@@ -425,6 +427,7 @@ def preview_of(work: UnitOfWork, draft: NotesDraft) -> NotesPreview:
         meetings=past,
         next_meeting=statements.next_meeting(work, meeting),
         following=following,
+        skipped=_skipped_meeting(work, draft, following),
         guests=possible_guests(work, meeting) if meeting else {},
         skips_meeting=_skips_meeting(work, meeting, following),
         may_schedule=isinstance(work, UserUnitOfWork)
@@ -528,6 +531,24 @@ def save_changed(work: UserUnitOfWork, draft: NotesDraft) -> NotesPreview:
 def _save_and_preview(work: UserUnitOfWork, draft: NotesDraft) -> NotesPreview:
     draft_rows.save(work.session, work.sig.id, work.caller.person.id, draft)
     return preview_of(work, draft)
+
+
+def _skipped_meeting(
+    work: UnitOfWork, draft: NotesDraft, following: Meeting | None
+) -> Meeting | None:
+    """Return the meeting that "No meeting in August" means, unless it is the next."""
+    month = find_skipped_month(draft.text)
+    if not (month and following):
+        return None
+    later = (
+        each
+        for each in meeting_rows.all_meetings(work.session, work.sig.id)
+        if each.status is not MeetingStatus.CANCELLED
+        if following.starts_at <= each.starts_at < following.starts_at + _ELEVEN_MONTHS
+        if f"{each.starts_local:%B}" == month
+    )
+    first = min(later, key=lambda each: each.starts_at, default=following)
+    return None if first.number == following.number else first
 
 
 def _skips_meeting(

@@ -14,7 +14,12 @@ from bot.domain.minutes.approvals import (
 from bot.domain.minutes.corrections import imports_in_force
 from bot.domain.minutes.drafts import NotesDraft, NotesItem
 from bot.domain.minutes.imports import NotesItemKind, merge_attendance
-from bot.domain.minutes.notes.prose import NEXT_DATE, find_all_present, find_speakers
+from bot.domain.minutes.notes.prose import (
+    NEXT_DATE,
+    find_all_present,
+    find_speakers,
+    opens_with_all_present,
+)
 from bot.domain.minutes.notes.vocabulary import mentions
 from bot.services.group import owners
 from bot.services.group.owners import SlackNames
@@ -48,7 +53,7 @@ def _with_attendance(
 ) -> NotesDraft:
     stated = draft.attendance
     is_asked = any(not row.is_approval for row in draft.unclear)
-    if stated.present or is_asked or not work.active_clusters():
+    if stated.present or is_asked or not (clusters := work.active_clusters()):
         return draft
     replies = attendance.expected(work, meeting) if meeting else Attendance()
     implied = Attendance(present=_implied_clusters(work, draft.searched_text, names))
@@ -60,9 +65,12 @@ def _with_attendance(
             replies, old=Attendance(), new=Attendance(present=(own,))
         )
     excused = Attendance(present=stated.apologies)
+    expected = merge_attendance(replies, old=excused, new=stated)
+    is_stated = opens_with_all_present(draft.searched_text, len(clusters))
     return replace(
         draft,
-        expected=merge_attendance(replies, old=excused, new=stated),
+        attendance=expected if is_stated else stated,
+        expected=expected,
         unclear=(WHO_CAME, *draft.unclear),
     )
 
