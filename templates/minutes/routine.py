@@ -6,7 +6,7 @@ from itertools import groupby
 from slack_sdk.models.blocks import ActionsBlock, CheckboxesElement, Option
 
 from bot.domain.meetings import Meeting
-from bot.domain.minutes.drafts import NotesDraft, NotesItem, NotesPreview
+from bot.domain.minutes.drafts import ImportedNotes, NotesDraft, NotesItem, NotesPreview
 from bot.domain.minutes.notes.markup import strip_markup
 from bot.domain.minutes.notes.prose import (
     find_meeting_change,
@@ -14,6 +14,7 @@ from bot.domain.minutes.notes.prose import (
     skips_other_month,
 )
 from bot.domain.scheduling.typed_details import read_details
+from templates.common.buttons import open_button
 from templates.common.messages import Content, button, row, section
 from templates.common.options import option
 from templates.common.text import mrkdwn, truncate
@@ -88,11 +89,25 @@ def skipped_meeting(view: NotesPreview) -> Iterator[Content]:
     meeting = view.skipped
     if meeting is None or view.is_locked or not view.may_schedule:
         return
-    day = long_date(meeting.starts_local.date())
     yield section(
-        f":grey_question: *{meeting.ref} on {day} is still scheduled.* Your notes say "
-        "that there's no meeting in that month.",
+        _still_scheduled(meeting),
         button(f"Cancel {meeting.ref}", CANCEL_NEXT, item_ref(view, meeting.number)),
+    )
+
+
+def skipped_after_saving(result: ImportedNotes) -> Iterator[Content]:
+    """Repeat that offer if the notes were saved without it being taken up."""
+    if meeting := result.skipped:
+        command = f"/meeting cancel {meeting.ref}"
+        cancel = open_button(f"Cancel {meeting.ref}", command, result.sig_id)
+        yield section(_still_scheduled(meeting), cancel)
+
+
+def _still_scheduled(meeting: Meeting) -> str:
+    day = long_date(meeting.starts_local.date())
+    return (
+        f":grey_question: *{meeting.ref} on {day} is still scheduled.* Your notes say "
+        "that there's no meeting in that month."
     )
 
 

@@ -123,6 +123,12 @@ def is_unfinished(report: str) -> bool:
     return has_setback or is_doubtful or mentions(_UNFINISHED, report)
 
 
+def only_looks_ahead(report: str) -> bool:
+    """Whether a report is like "The fair will be on 3 May", with no sign of a delay."""
+    is_delayed = mentions(f"{_SETBACK}|{_UNFINISHED}|not|no", report)
+    return mentions("will (?:be|take place)", report) and not is_delayed
+
+
 def _without_words_of(task: str, report: str) -> str:
     """Mask a task's own words, so that an "open letter" doesn't count as open."""
     own = set(_WORD.findall(task.lower())[1:]) - vocabulary.FILLERS

@@ -603,7 +603,7 @@ class ImportedNotes:
 
     ``is_posted`` means that the minutes were circulated, and ``is_held_back`` that they
     differ from their records. ``replaced_edits`` counts the edits that resent notes
-    have not taken over.
+    have not taken over. ``skipped`` is a meeting that the notes call off.
     """
 
     sig_id: int
@@ -622,6 +622,7 @@ class ImportedNotes:
     unanswered: int = 0
     open_items: tuple[NotesItem, ...] = ()
     open_rows: tuple[UnclearRow, ...] = ()
+    skipped: Meeting | None = None
     approvals: tuple[Approval, ...] = ()
 
 

@@ -12,6 +12,7 @@ from bot.domain.minutes.completion import (
     Progress,
     is_unfinished,
     main_stems,
+    only_looks_ahead,
     progress_of,
     states_progress,
     stems,
@@ -29,7 +30,8 @@ from bot.domain.minutes.notes.vocabulary import mentions
 
 _APPROVED = "approved|adopted|accepted|confirmed|agreed|ok"
 _WHICH_MINUTES = re.compile(rf"(?i)\b(?:M-\d+|{'|'.join(month_name[1:])})\b")
-_ALTERS = f"{signals.CHANGE}|{signals.CALLED_OFF}"
+_DELAYED = r"(?:not|\w+n.t) .* will (?:\w+ ){1,2}(?:it|them)"
+_ALTERS = f"{signals.CHANGE}|{signals.CALLED_OFF}|{_DELAYED}"
 _MAX_LINES = 300
 _MAX_SENTENCES = 4
 _FEW_WORDS = 3
@@ -43,6 +45,7 @@ _ENOUGH = 2
 _CONVINCING = 3
 _FOR_ALL = {Progress.OPEN, Progress.PROBABLY_DROPPED}
 _PROBABLE = {Progress.PROBABLY_DONE, Progress.PROBABLY_DROPPED}
+_LABEL = re.compile(r"(\w+(?: \w+){1,3}): ")
 _TOPIC_END = re.compile(r"[:,] | ->? ")
 # Dates and numbers say nothing about the subject, and "not" has the stem of "note".
 _NO_SUBJECT = re.compile(
@@ -118,7 +121,8 @@ def find_reports(
         progress = progress_of(words, action.outcome.text, is_listed=bool(read))
         # A report on a task for all clusters may be about only one of them.
         is_shared = action.is_copy and progress not in _FOR_ALL
-        is_weak = progress in _PROBABLE and _evidence(action, own) < _CONVINCING
+        is_guess = progress in _PROBABLE or only_looks_ahead(words)
+        is_weak = is_guess and _evidence(action, own) < _CONVINCING
         if is_shared or is_weak or starts.count(first) > 1:
             progress = Progress.UNCLEAR
         yield Report(action=action, text=words, progress=progress, items=read)
@@ -141,7 +145,11 @@ def is_report(item: NotesItem) -> bool:
 def _read_lines(
     text: str, items: Sequence[NotesItem], key_of: Callable[[str], str]
 ) -> Iterator[list[_Sentence]]:
-    lines = {line: stems(line) for line in islice(plain_lines(text), _MAX_LINES)}
+    # Only the start of a text is stemmed, so a paragraph is taken by its sentences.
+    lines = {
+        line: set[str]().union(*map(stems, split_statements(line)))
+        for line in islice(plain_lines(text), _MAX_LINES)
+    }
     sources = [_source_of(item, lines) for item in items]
     for line in lines:
         own = [item for item, each in zip(items, sources, strict=True) if each == line]
@@ -247,13 +255,21 @@ def _evidence(action: NotesItem, passage: _Passage) -> int:
     shared = first.words & stems(action.outcome.text)
     # "The translation" names a task to translate, but "Anna sent" names nothing.
     has_noun = any(mentions(rf"the {stem}\w+n", first.text) for stem in verb & shared)
-    if not (shared - verb or has_noun):
+    if not (shared - verb or has_noun) or _has_other_topic(first, action):
         return 0
     main = main_stems(action.outcome.text) - verb
     evidence = sum(_MAIN_WORD if word in main else 1 for word in shared)
     evidence += not first.people.isdisjoint(action.outcome.owners)
     evidence += any(item.is_review for item in first.items)
     return evidence + _CHANGE * any(each.is_change for each in passage[:2])
+
+
+def _has_other_topic(sentence: _Sentence, action: NotesItem) -> bool:
+    """Whether a sentence is labelled with something else: "Statistics: dropped"."""
+    label = _LABEL.match(sentence.text)
+    if label is None or any(sentence.people):
+        return False
+    return stems(label[1]).isdisjoint(stems(action.outcome.text))
 
 
 def _verb_of(action: NotesItem) -> set[str]:

@@ -16,12 +16,15 @@ _AND = r",? and |, | & "
 _NAMES = rf"\b({_NAME}(?:(?:{_AND}){_NAME}){{0,15}})"
 _AUXILIARIES = r"(?: (?:ha(?:s|ve)|is|are|already|now|both|also|all|finally)){0,3}"
 _DELIVERED = (
-    "sent|delivered|submitted|returned|uploaded|filled|shared|replied|answered"
+    "sent|delivered|submitted|returned|uploaded|filled|shared|replied|answered|arrived"
     "|did (?:it|so|this|theirs?|his|hers?)"
 )
-_RECEIVED = rf"(?i:\b(?:received|got|came|done))\b[^,.;]{{0,60}}? (?:from|by) {_NAMES}"
-_EVERYONE = r"\b(?i:everyone|everybody|all(?: \w+){0,2})"
-_THE_REST = r"\b[Tt]he (?:rest|others|(?:remaining|other|last)(?: \w+){1,2}?)"
+_RECEIVED = (
+    r"(?i:\b(?:received|got|c[ao]me|arrived|done))\b"
+    rf"[^,.;]{{0,60}}? (?:from|by) {_NAMES}"
+)
+_EVERYONE = r"\b(?i:everyone|everybody|all(?: \w+){0,3})"
+_THE_REST = r"\b[Tt]he (?:rest|others|(?:remaining|other|last)(?: \w+){1,4}?)"
 _ALL_IN = (
     "(?:(?:have|got|received) (?:them )?all|all (?:are )?(?:in|received))(?! [a-z])"
 )

@@ -272,6 +272,8 @@ def test_date_and_owner_of_unfinished_work_are_offered_in_any_words(group):
         "Page: no progress. Anna does it instead.": (None, 1),
         "The page is late. Piet gives it to me.": (None, 1),
         "Page: I hand this to Anna.": (None, 1),
+        "The page will be launched on 14 April.": None,
+        "The tenders will be discussed at the fair on 14 April.": None,
         "Piet made the page. Anna will announce it on 3 May.": None,
     }
     for text, expected in cases.items():
@@ -463,6 +465,8 @@ def test_report_on_a_task_for_all_suggests_the_clusters_that_have_finished(group
         "The remaining clusters have now sent their dock photos too.": [(7, 8)],
         "Dock photos: the last ones came, so we have all.": [(7, 8)],
         "Dock photos: all received.": [(7, 8)],
+        "The remaining photos of the dock have all arrived.": [(7, 8)],
+        "The dock photos have come in from Piet, the others still need to.": piets,
         "Dock photos: the rest have not sent them.": [],
         "Dock photos: the remaining clusters will send them.": [],
         "Dock photos: we have all but one.": [],
@@ -532,6 +536,44 @@ def test_table_with_other_headers_keeps_its_tasks_and_dates(group):
     for text, expected in cases.items():
         items = group.preview(2, f"Present: Anna Tamm\n\n{text}").draft.items
         assert [(item.text, item.due) for item in items] == expected, text
+
+
+@pytest.mark.parametrize("sentences", [0, 10, 60])
+def test_postponement_is_no_new_task(group, sentences):
+    text = "Anna did not manage the tenders, she will bring them by 12 March."
+
+    accepted(group, "It rained all day long. " * sentences + text)
+
+    assert len(group.actions()) == len(ROWS)
+    assert group.actions()[1].due_on == date(2027, 3, 12)
+
+
+def test_report_that_settles_one_action_leaves_the_others_alone(group):
+    group.save(2, "Action: Piet to set up a shared folder")
+    text = f"{REVIEW}Zoom webinar licence: dropped, the bank does not share the cost"
+
+    token = group.preview(3, text).draft.token
+    group.confirm(group.do(answers.accept_overlooked, token=token))
+
+    assert (group.statuses()[2], group.statuses()[-1]) == ("cancelled", "open")
+    assert not group.preview(4, text).draft.overlooked
+
+
+def test_date_of_an_event_is_offered_as_a_decision(group):
+    draft = group.preview(2, "The fair will take place on 14 October.").draft
+
+    assert [item.is_decision for item in draft.overlooked.values()] == [True]
+
+
+def test_attendees_are_read_in_informal_words(group):
+    cases = {
+        "was there: Anna, Piet": 2,
+        "Summary of today's meeting (Anna, Zora, Piet; Jo was away).": 2,
+        "Summary of the call (Anna).": 0,
+    }
+    for text, clusters in cases.items():
+        attendance = group.preview(2, f"{text}\nDecision: Buy a van").draft.attendance
+        assert len(attendance.present) == clusters, text
 
 
 def test_handover_is_no_new_task(group):

@@ -8,6 +8,7 @@ from bot.domain.minutes.answers import WHO_CAME
 from bot.domain.minutes.drafts import FIRST_TO_REVIEW
 from bot.services.minutes.notes import answers, drafts
 from templates.minutes import document
+from templates.minutes.notes import saved
 
 from support.databases import stored
 from support.meetings.monthly_minutes import (
@@ -325,6 +326,12 @@ def test_later_meeting_that_the_notes_skip_can_be_cancelled(group):
     }.items():
         preview = shown(group.preview(2, NOTES + text))
         assert ("Cancel M-4" in preview) == is_offered, text
+
+
+def test_confirmation_names_a_skipped_meeting_that_is_still_scheduled(group):
+    result = group.confirm(group.preview(2, f"{NOTES}No meeting in April."))
+
+    assert "/meeting cancel M-4" in str([b.to_dict() for b in saved(result).blocks])
 
 
 def test_notes_without_an_agenda_are_not_other_business(group):

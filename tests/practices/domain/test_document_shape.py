@@ -175,6 +175,29 @@ def test_announcement_before_a_title_is_left_out(opening):
     assert (content.title, content.description) == ("Night nurses", BODY)
 
 
+@pytest.mark.parametrize(
+    ("opening", "title"),
+    [
+        ("Here is a good practice from us: Night nurses.", "Night nurses"),
+        ("Our practice for the white paper - LCA vouchers.", "LCA vouchers"),
+        ("Packaging clinic (Brabant).", "Packaging clinic (Brabant)"),
+    ],
+)
+def test_few_words_before_a_paragraph_are_its_title(opening, title):
+    content = extract_practice(f"{opening} {BODY}")
+
+    assert (content.title, content.description) == (title, BODY)
+
+
+@pytest.mark.parametrize(
+    "opening", ["Nurses call patients.", "It works.", "Staff trained well.", "Dr Berg."]
+)
+def test_short_first_sentence_is_no_title(opening):
+    content = extract_practice(f"{opening} {BODY}")
+
+    assert (content.title, content.description) == ("", f"{opening} {BODY}")
+
+
 def test_text_after_a_label_begins_with_a_capital():
     content = extract_practice(
         "Night nurses\nProblem: few nurses\nWhat we did: a rota\nResults: eHealth won"

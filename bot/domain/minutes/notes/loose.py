@@ -56,7 +56,8 @@ _DECIDES = any_of(r"""we(?:.re| are) (?:not )?going (?:to|with|for|ahead),
     (?:this|that) (?:is|was) (?:\w+ )?(?:agreed|decided), also agreed,
     (?<=[,] )agreed(?=\W*$),
     (?:idea|proposal) .* (?:is|was) (?:rejected|turned down),
-    (?:is|are) fixed, fixed(?=:), set at, ^(?:the \w+(?: \w+)?|it) will (?:be|have)""")
+    (?:is|are) fixed, fixed(?=:), set at,
+    ^(?:the \w+(?: \w+)?|it) will (?:be|have|take place)""")
 
 
 def find_task(sentence: str, people: NameRecogniser) -> str:

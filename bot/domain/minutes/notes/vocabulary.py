@@ -82,8 +82,8 @@ SUMMARY = _any("""(?:^|meeting |executive |action )(?:summary|overview), recap,
     zusammenfassung, samenvatting, ^resumen?""")
 REVIEW = _any("matters arising.*, offene punkte")
 PRESENT = _any("""attendees?, attendance, attending, attended, in attendance, roll call,
-    participants?, participating, who'?s here, ^there$, presente?s?, presences?,
-    anwesenheit,
+    participants?, participating, who'?s here, ^(?:was |were )?there$, presente?s?,
+    presences?, anwesenheit,
     anwesend(?:e|en)?, teilnehmer(?:innen|liste)?, teilnehmende, aanwezig(?:en)?,
     deelnemers, asistentes, asisten, asistencia, participantes, guests?, observers,
     invitee?s?, gaste?, gasten, invitados, visitors, presentie(?:lijst)?, sederunt,

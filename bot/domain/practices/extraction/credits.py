@@ -31,9 +31,9 @@ _COVERING_NOTE = re.compile(
     r"[^.:\d\n]{,60}[.:]?)? *\n"
 )
 _WISH_TO_SHARE = re.compile(
-    r"(?i)^(?:(?:I|we)(?: want| would like|.d like) to (?:share|submit)"
-    r"|here(?: is|.s)|this is) (?:a|my|our) "
-    r"(?:good |best |new )?practice(?: from us)? ?:\s++(?=\S)"
+    r"(?i)^(?:(?:(?:I|we)(?: want| would like|.d like) to (?:share|submit)"
+    r"|here(?: is|.s)|this is) (?:a|my|our)|our) (?:good |best |new )?practice"
+    r"(?: from us| for the (?:white )?paper)?(?: ?:| [-\u2013])\s++(?=\S)"
 )
 _THANKS = re.compile(r"(?i)(?:many )?thanks|thank you|cheers|best|br")
 _MAX_LINE_LENGTH = 200

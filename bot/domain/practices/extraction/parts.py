@@ -18,7 +18,11 @@ from bot.domain.practices.extraction.asides import (
 from bot.domain.practices.extraction.credits import split_covering_note, split_credits
 from bot.domain.practices.extraction.outline import TextSection, sections_of
 from bot.domain.practices.extraction.tables import text_of
-from bot.domain.practices.extraction.titles import is_unsure, split_title
+from bot.domain.practices.extraction.titles import (
+    is_unsure,
+    split_title,
+    with_title_apart,
+)
 
 BACKGROUND_TOPICS = {"background", "problem", "aside"}
 
@@ -42,7 +46,7 @@ class TextParts:
 def text_parts(text: str, *, known_title: str | None = None) -> TextParts:
     """Split a text. If its title is known, any other stays in the sections."""
     greeting, text = split_covering_note(text)
-    whole = sections_of(text)
+    whole = sections_of(text if known_title is not None else with_title_apart(text))
     title, sections = split_title(whole)
     if known_title not in {None, title}:
         title = ""

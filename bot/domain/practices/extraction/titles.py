@@ -52,6 +52,11 @@ _NAMED_PROJECT = re.compile(
     r"|(?:Das|Im|Le|El|Il|Het|O) (?:[Pp]ro[jgy]e[ck]?t+o?|[Pp]rogramm?[ae]?) "
     rf"(?P<after>{_NAME}|[\"“„«][^\"“”„«»]{{3,100}}[\"”“»])"
 )
+_RUN_IN_TITLE = re.compile(r"([A-ZÀ-Þ][\w-]+(?: [\w()-]{2,}){1,3})\. (?=[A-ZÀ-Þ])")
+# A plural before the last word is more often a subject: "Nurses call patients".
+_VERB_OR_PERSON = re.compile(
+    r"[a-z]s |[a-z]ed\b|^(?:It|They|The|This|Our|Dr|Prof|Mr|Ms|Mrs) "
+)
 _STORY_OPENINGS = {"background", "problem", "what"}
 _NAME_LABELS = {"name", "nom", "nombre", "nome", "naam", "nimi"}
 _MAX_SECTIONS = 12
@@ -97,6 +102,14 @@ def with_labelled_title(text: str) -> str:
     if "\n" in title or not rest.strip() or not _title(title, is_marked=True):
         return text
     return f"Title: {title.strip()}\n\n{rest.strip()}"
+
+
+def with_title_apart(text: str) -> str:
+    """Put the "Night nurses." that opens a paragraph on a line of its own."""
+    opening = _RUN_IN_TITLE.match(text)
+    if opening is None or _VERB_OR_PERSON.search(opening[1]) or not _title(opening[1]):
+        return text
+    return f"{opening[1]}\n\n{text[opening.end() :]}"
 
 
 def _candidates(

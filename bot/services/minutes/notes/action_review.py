@@ -1,5 +1,6 @@
 """Apply what notes report about the open actions, and ask where that is unclear."""
 
+import re
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import replace
 from datetime import date
@@ -108,7 +109,7 @@ def _checklist(
     text: str,
 ) -> tuple[NotesItem, ...]:
     """Return the actions that were due, and any others that the text touches on."""
-    written = set[str]().union(*map(keywords, text.split("\n")))
+    written = set[str]().union(*map(keywords, re.split(r"\n|\. ", text)))
     listed: list[NotesItem] = []
     for action in actions:
         words = keywords(action.outcome.text)

@@ -427,7 +427,7 @@ def preview_of(work: UnitOfWork, draft: NotesDraft) -> NotesPreview:
         meetings=past,
         next_meeting=statements.next_meeting(work, meeting),
         following=following,
-        skipped=_skipped_meeting(work, draft, following),
+        skipped=skipped_meeting(work, draft, meeting),
         guests=possible_guests(work, meeting) if meeting else {},
         skips_meeting=_skips_meeting(work, meeting, following),
         may_schedule=isinstance(work, UserUnitOfWork)
@@ -533,12 +533,13 @@ def _save_and_preview(work: UserUnitOfWork, draft: NotesDraft) -> NotesPreview:
     return preview_of(work, draft)
 
 
-def _skipped_meeting(
-    work: UnitOfWork, draft: NotesDraft, following: Meeting | None
+def skipped_meeting(
+    work: UnitOfWork, draft: NotesDraft, held: Meeting | None
 ) -> Meeting | None:
     """Return the meeting that "No meeting in August" means, unless it is the next."""
     month = find_skipped_month(draft.text)
-    if not (month and following):
+    following = statements.following(work, held or draft.held_on) if month else None
+    if following is None:
         return None
     later = (
         each

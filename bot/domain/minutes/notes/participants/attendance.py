@@ -46,6 +46,7 @@ _SENTENCES = (
         rf"(?=.* (?:and|und|et|en|y) |[^,]*,[^,]*,)(.+?) {vocabulary.WERE_PRESENT}\.?",
     ),
     (NotesSection.PRESENT, r".{0,120}? with (.+) (?:present|in attendance)\.?"),
+    (NotesSection.PRESENT, r".{0,80} (?:meeting|call) \(((?:[^,;()]+, ){2,}[^;()]+).*"),
     (NotesSection.PRESENT, r"(.+?),? (?:(?:was )?in|took) the chair\.?"),
     (NotesSection.PRESENT, r"(.+?) joined (?:the meeting )?(?:at|for) item \d+\.?"),
     (NotesSection.ABSENT, rf"{vocabulary.ABSENT_WERE}:? (.+)"),
