@@ -54,8 +54,7 @@ def bind(on: Router) -> None:
     on.content(ContentKind.NOTES, handler=_receive_file)
     on.action(requests.ADD, handler=_add)
     on.form(notes.FORM, on_submit=_submit_notes)
-    on.action(preview_parts.TICK, handler=_save_checkboxes)
-    on.action(last_check.KEEP, handler=_leave_for_saving)
+    on.action(preview_parts.TICK, last_check.KEEP, handler=_save_checkboxes)
     on.action(*preview.PAGES, notes.REVIEW, handler=_turn_page)
     on.action(preview_list.CORRECT, preview_parts.NEW_ITEM, handler=_edit_item)
     on.options(notes.SENTENCE, handler=_find_sentence)
@@ -276,10 +275,6 @@ def draft_target(request: Request) -> tuple[Request, DraftItemRef]:
 
 def _save_checkboxes(request: Request) -> None:
     sync_checkboxes(*draft_target(request))
-
-
-def _leave_for_saving(_: Request) -> None:
-    """Do nothing, as Slack sends these checkboxes again with the button."""
 
 
 def sync_checkboxes(request: Request, ref: DraftItemRef) -> NotesPreview:
