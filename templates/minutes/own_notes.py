@@ -18,7 +18,10 @@ _ROLL = rf"\W*(?:{vocabulary.PRESENT}|{vocabulary.ABSENT})\W*:\W*\w.*"
 _GREETING = re.compile(
     r"(?:hi|hello|dear)(?: all| everyone| colleagues| members)?[,!]? *"
 )
-_SIGNATURE = rf"\n{vocabulary.SIGN_OFF},?(?: *\n\w+(?: \w+)?)? *(?=\n*$|\n+## )"
+_SIGNATURE = (
+    rf"\n{vocabulary.SIGN_OFF},?(?: *\n(?P<name>[a-z]+(?:[ -][a-z]+)?))?"
+    r" *(?=\n*$|\n+## )"
+)
 _NUMBERED = re.compile(r"\d{1,2}[.)] ")
 # A recap that has lost its bullets: "Grid Fees: They rose."
 _LABELLED = re.compile(r"[A-Z][\w -]{2,50}: [A-Z].*\.")
@@ -58,7 +61,12 @@ def with_layout(text: str, meeting: Meeting) -> str:
 def _without_signature(notes: str) -> str:
     """Remove "Kind regards" and a name from the end of notes."""
     end = vocabulary.pattern(_SIGNATURE).search(fold_aligned(notes))
-    return notes[: end.start()] + notes[end.end() :] if end else notes
+    if end is None:
+        return notes
+    name = notes[end.start("name") : end.end("name")]
+    if name and not name.istitle():
+        return notes
+    return notes[: end.start()] + notes[end.end() :]
 
 
 def _is_title(line: str, known: set[str]) -> bool:

@@ -143,7 +143,10 @@ def _text(view: NotesPreview, item: NotesItem) -> str:
 def _is_repetition(item: NotesItem) -> bool:
     if item.warning == AS_EDITED:
         return True
-    is_noted = item.kept_fields or item.is_unread or item.warning or item.left_open
+    # A line in a review is a report, which isn't meant to reword its action.
+    is_report = item.is_mention and item.kept_fields == ("text",)
+    differs = item.kept_fields and not is_report
+    is_noted = differs or item.is_unread or item.warning or item.left_open
     is_disputed = (
         item.ended or item.is_replaced or (item.closed_as and not item.is_done)
     )

@@ -11,7 +11,7 @@ from bot.domain.minutes.notes.markup import strip_markup
 from bot.domain.minutes.notes.prose import (
     find_meeting_change,
     find_new_time,
-    skips_other_month,
+    find_skipped_months,
 )
 from bot.domain.scheduling.typed_details import read_details
 from templates.common.buttons import open_button
@@ -66,9 +66,9 @@ def next_meeting(view: NotesPreview) -> Iterator[Content]:
     day = long_date(meeting.starts_local.date())
     lead = f"*Next meeting:* {meeting.ref} on {day}."
     change = find_meeting_change(view.draft.text)
-    is_settled = view.skips_meeting or skips_other_month(
-        change, meeting.starts_local.date()
-    )
+    skipped = find_skipped_months(view.draft.text)
+    is_about_others = skipped and f"{meeting.starts_local:%b}" not in change.title()
+    is_settled = view.skips_meeting or is_about_others
     if change and not (is_settled or _is_as_noted(meeting, view.draft)):
         lead = (
             f":grey_question: *Is {meeting.ref} on {day} the next meeting?*\n"

@@ -373,6 +373,30 @@ def test_resent_report_on_a_closed_action_raises_no_warning(group):
     assert "Still open" not in group.save(2, f"{text}\n\nIt rained.")
 
 
+def test_resent_reports_are_not_offered_as_actions(group):
+    text = (
+        f"{REVIEW}Piet sent the table of contents, thanks.\n"
+        "- Registration page is nearly ready. Piet will finish it by 16 April.\n"
+        "- Speakers - one confirmed, Anna is still looking for another.\n"
+        "- Chapters: Piet has started"
+    )
+    group.confirm(group.reply(group.preview(2, text), "yes"))
+    saved = group.actions()
+
+    view = group.preview(2, f"{text}\n- Piet to order the poster")
+    group.confirm(view)
+
+    assert [item.text for item in view.draft.items] == ["Order the poster"]
+    assert group.actions()[: len(ROWS)] == saved
+
+
+def test_action_that_is_ticked_as_done_is_not_also_shown_as_unchanged(group):
+    preview = shown(group.preview(2, f"{REVIEW}Zoom licence booked."))
+
+    assert "Which of these are done?" in preview
+    assert "no change" not in preview
+
+
 def test_approval_that_the_notes_never_mention_is_not_left_out(group):
     view = group.preview(2, "Present: Anna Tamm\n\nIt rained.")
 

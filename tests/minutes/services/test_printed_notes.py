@@ -35,10 +35,13 @@ def test_greeting_and_signature_of_an_email_are_not_printed(group):
     assert "Zora" not in text.partition("## Notes")[2]
 
 
-def test_text_below_a_signature_stays(group):
-    text = printed(group, "It rained.\n\nBest\nZora\nThe room is booked.")
+@pytest.mark.parametrize(
+    "ending", ["Zora\nThe room is booked.", "Room 4", "Slides follow", "PS"]
+)
+def test_text_below_a_signature_stays(group, ending):
+    text = printed(group, f"It rained.\n\nBest\n{ending}")
 
-    assert "The room is booked." in text
+    assert ending.rpartition("\n")[2] in text
 
 
 @pytest.mark.parametrize(

@@ -309,6 +309,7 @@ def test_next_meeting_is_a_question_if_the_notes_may_change_it(group):
     cases = {
         "No meeting in March.": True,
         "No meeting in August.": False,
+        "No meetings in February or March.": True,
         "No meeting until August.": True,
         "The meeting on 12.03. is cancelled.": True,
         "We agreed to move the next meeting.": True,
@@ -322,6 +323,9 @@ def test_next_meeting_is_a_question_if_the_notes_may_change_it(group):
 def test_later_meeting_that_the_notes_skip_can_be_cancelled(group):
     for text, is_offered in {
         "No meeting in April.": True,
+        "No meetings in March and April.": True,
+        "No meeting in March, in April we meet in Porto.": False,
+        "No meeting in March, April is in Porto.": False,
         "No meeting in May.": False,
     }.items():
         preview = shown(group.preview(2, NOTES + text))

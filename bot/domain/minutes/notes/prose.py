@@ -3,7 +3,6 @@
 import re
 from calendar import month_name
 from collections.abc import Iterator
-from datetime import date
 from itertools import pairwise
 
 from bot.domain.common.folding import fold_aligned
@@ -56,10 +55,13 @@ NEXT_DATE = (
 _ABOUT_THE_GROUP = f"^(?:the )?(?:group|team|we)|{NEXT_DATE}"
 _RESCHEDULED = r"(?:mov|cancel|postpon|skip|resched)\w*"
 _MEETING_CHANGE = (
-    rf"no (?:meeting|mtg|call)|(?:meeting|mtg)\b.{{,30}} {_RESCHEDULED}"
+    rf"no (?:meeting|mtg|call)s?|(?:meeting|mtg)\b.{{,30}} {_RESCHEDULED}"
     rf"|{_RESCHEDULED} (?:(?!to )\S+ ){{,3}}(?:meeting|mtg)"
 )
-_NO_MEETING_IN = re.compile(rf"(?i)\bno \w+ in (?:{'|'.join(month_name[1:])})\b")
+_MONTH = f"(?:{'|'.join(month_name[1:])})"
+_NO_MEETING_IN = re.compile(
+    rf"(?i)\bno \w+ in {_MONTH}(?:(?:, {_MONTH})*(?: and | or |/){_MONTH})?\b"
+)
 _AGREED_TO = r"(?:[^:.]{1,80}: )?(?:agreed|decided) (?:not )?to \w+ \S"
 _SPEAKER = re.compile(
     r"\b([A-ZÀ-Þ]\w+(?: [A-ZÀ-Þ]\w+)?) (?:said|asked|confirmed|described|explained"
@@ -280,18 +282,10 @@ def find_meeting_change(text: str) -> str:
     return ""
 
 
-def find_skipped_month(text: str) -> str:
-    """Return the month of "No meeting in August", if notes end with such words."""
+def find_skipped_months(text: str) -> list[str]:
+    """Return the months of "No meeting in July and August", if notes end like that."""
     match = _NO_MEETING_IN.search(find_meeting_change(text))
-    return match[0].rpartition(" ")[2].title() if match else ""
-
-
-def skips_other_month(change: str, day: date) -> bool:
-    """Whether a sentence such as "No meeting in August" leaves this day as it is."""
-    month = _NO_MEETING_IN.search(change)
-    return month is not None and not vocabulary.mentions(
-        f"{day:%b}\\w*".lower(), change
-    )
+    return re.findall(_MONTH, match[0].title()) if match else []
 
 
 def find_all_present(text: str) -> list[str] | None:

@@ -9,7 +9,7 @@ from bot.domain.actions import ActionStatus
 from bot.domain.actions.models import FINISHED
 from bot.domain.meetings import Meeting
 from bot.domain.minutes import outcomes, questions
-from bot.domain.minutes.candidates import candidates_of
+from bot.domain.minutes.candidates import Candidate, candidates_of
 from bot.domain.minutes.comment_cells import with_hints
 from bot.domain.minutes.completion import Progress
 from bot.domain.minutes.corrections import action_values
@@ -39,9 +39,10 @@ def with_reports(
     """Return a draft with its checklist, and the cancellations and changes reported."""
     ticked = (item for item in draft.items if item.selected and not item.is_decision)
     stated = {n for item in ticked if not _is_mention(item) for n in item.records}
-    history = _open_history(work, draft, meeting)
-    if history is None:
+    numbers = _open_numbers(work)
+    if not numbers:
         return replace(draft, to_review=())
+    history = statements.load_history(work, meeting, draft.held_on, actions=numbers)
     earlier = _earlier_actions(history, meeting)
     others = (item for item in earlier if stated.isdisjoint(item.numbers))
     actions = sorted(others, key=lambda item: item.outcome.due or date.max)
@@ -64,6 +65,26 @@ def with_reports(
         items=(*asked, *filter(None, kept), *cancelled),
         to_review=_checklist(actions, closing, draft, text),
     )
+
+
+def without_reports(
+    work: UserUnitOfWork, draft: NotesDraft, meeting: Meeting | None, names: SlackNames
+) -> NotesDraft:
+    """Return resent notes without the items that only report on earlier actions."""
+    if draft.is_template:
+        return draft
+    history = statements.load_history(
+        work, meeting, draft.held_on, actions=_open_numbers(work)
+    )
+    actions = [
+        _closing_item(candidate)
+        for candidate in candidates_of(history)
+        if candidate.starts_at < history.blank.at
+    ]
+    key_of = note_items.member_keys(work, owners.index_of(work, names))
+    reports = [*find_reports(draft.searched_text, actions, draft.items, key_of)]
+    kept = (_unless_reported(item, reports, changed=()) for item in draft.items)
+    return replace(draft, items=tuple(filter(None, kept)))
 
 
 def with_unanswered_changes(
@@ -216,31 +237,28 @@ def _described(
     return outcomes.describe(own, history), history
 
 
-def _open_history(
-    work: UserUnitOfWork, draft: NotesDraft, meeting: Meeting | None
-) -> History | None:
-    """Return the history of the open actions, if there are any."""
+def _open_numbers(work: UserUnitOfWork) -> list[int]:
     statuses = [status for status in ActionStatus if status not in FINISHED]
     stored = action_rows.all_actions(work.session, work.sig.id, status=statuses)
-    numbers = [action.number for action in stored]
-    if not numbers:
-        return None
-    return statements.load_history(work, meeting, draft.held_on, actions=numbers)
+    return [action.number for action in stored]
 
 
 def _earlier_actions(history: History, meeting: Meeting | None) -> Iterator[NotesItem]:
     """Yield an unticked item that would close each earlier action."""
     for candidate in candidates_of(history):
-        values = action_values(candidate.copies)
         is_own = meeting and candidate.is_own
         is_earlier = candidate.starts_at <= history.blank.at and not is_own
         if is_earlier and not candidate.is_continued:
-            yield NotesItem(
-                kind=NotesItemKind.DONE,
-                text="",
-                selected=False,
-                numbers=candidate.numbers,
-                is_done=True,
-                is_copy=len(candidate.numbers) > 1,
-                result=values,
-            )
+            yield _closing_item(candidate)
+
+
+def _closing_item(candidate: Candidate) -> NotesItem:
+    return NotesItem(
+        kind=NotesItemKind.DONE,
+        text="",
+        selected=False,
+        numbers=candidate.numbers,
+        is_done=True,
+        is_copy=len(candidate.numbers) > 1,
+        result=action_values(candidate.copies),
+    )

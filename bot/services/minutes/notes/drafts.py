@@ -28,7 +28,7 @@ from bot.domain.minutes.notes.actions import ActionReader
 from bot.domain.minutes.notes.parser import sentences_of
 from bot.domain.minutes.notes.parts import split_meetings
 from bot.domain.minutes.notes.people import NameRecogniser
-from bot.domain.minutes.notes.prose import find_skipped_month
+from bot.domain.minutes.notes.prose import find_skipped_months
 from bot.domain.minutes.questions import with_owner
 from bot.services.actions import common as action_common
 from bot.services.group import owners
@@ -537,19 +537,18 @@ def skipped_meeting(
     work: UnitOfWork, draft: NotesDraft, held: Meeting | None
 ) -> Meeting | None:
     """Return the meeting that "No meeting in August" means, unless it is the next."""
-    month = find_skipped_month(draft.text)
-    following = statements.following(work, held or draft.held_on) if month else None
+    months = find_skipped_months(draft.text)
+    following = statements.following(work, held or draft.held_on) if months else None
     if following is None:
         return None
     later = (
         each
         for each in meeting_rows.all_meetings(work.session, work.sig.id)
         if each.status is not MeetingStatus.CANCELLED
-        if following.starts_at <= each.starts_at < following.starts_at + _ELEVEN_MONTHS
-        if f"{each.starts_local:%B}" == month
+        if following.starts_at < each.starts_at < following.starts_at + _ELEVEN_MONTHS
+        if f"{each.starts_local:%B}" in months
     )
-    first = min(later, key=lambda each: each.starts_at, default=following)
-    return None if first.number == following.number else first
+    return min(later, key=lambda each: each.starts_at, default=None)
 
 
 def _skips_meeting(
