@@ -40,9 +40,9 @@ _CLOSES = (
     r"|(?:answers|replies|votes) (?:by|until)"
     r"|(?<=\? )(?:by|ends))"
 )
-_CLOSING_DAY = re.compile(rf"(?i)(?:[?,] | \(){_CLOSES}\b")
+_CLOSING_DAY = re.compile(rf"(?i)(?:[?,] | \(|^vote ){_CLOSES}\b")
 _LAST_CLOSING_DAY = re.compile(
-    rf"(?is)(?P<proposal>.*[^\s,;\u2013-])(?P<gap>(?:[,;]| [\u2013-])? \(?)"
+    rf"(?is)(?:(?P<proposal>.*[^\s,;\u2013-])(?P<gap>(?:[,;]| [\u2013-])? \(?))?"
     r"(?<!\bopen )(?<!\bthe )(?<!\bvote )(?<!\bvoting )(?<!\bit )"
     r"(?<!\banswers )(?<!\breplies )(?<!\bvotes )"
     rf"{_CLOSES}:? (?P<day>[^()]{{1,40}}?)(?:,? please\.?)?\)?"
@@ -56,7 +56,7 @@ NEW_VOTE = (
     rf"an? (?:(?:new|formal|quick|online) )?(?:{_WRITTEN}|vote)|{_WRITTEN})"
 )
 _METHOD = re.compile(
-    rf"(?:(?P<written>(?i:{_WRITTEN})|{NEW_VOTE}(?=:| on | about |$))"
+    rf"(?:(?P<written>(?i:{_WRITTEN})|{NEW_VOTE}(?=:| on | about | {_CLOSES} |$))"
     r"|vote|Vote(?=:| on |$))"
     r"(?::| on | about | |$)"
 )
@@ -232,6 +232,8 @@ def split_closing_day(text: str, *, today: date) -> tuple[str, date | None]:
     reading = dates.read(match["day"], dates.DateContext(day=today))
     if not isinstance(reading, dates.ExactDate):
         return text, None
+    if match["proposal"] is None:
+        return "", reading.day
     if match["gap"].strip() or match["proposal"].endswith(("?", ".")):
         return match["proposal"], reading.day
     if _LASTING.search(text) or reading.day > today + MAX_VOTING_PERIOD:

@@ -107,9 +107,15 @@ _ABOUT_DATES = (
     rf"|(?:\d\d? )?(?:{_DAY_NAME})\W*$"
     rf"|.*\b(?:{_DAY_NAME}|\d\d?) or (?:on |in )?(?:\d\d? )?(?:{_DAY_NAME})\b"
 )
+_CLOSING_DAY = (
+    r"(?:(?:open )?until|closing|closes|deadline)(?: date)?(?: on)?"
+    rf"(?:,? (?:{_DAY_NAME}|\d[\w./-]*|[a-z]{{3}}|next|this|of|week|month|tomorrow))+?"
+)
 VOTE_REQUEST = re.compile(
     rf"(?i)(?:(?:{_LET_US}|{_ASKING})?(?:please )?{NEW_VOTE}|{_LET_US}vote)"
-    r"(?:(?:,? (?:please|now))*[ .!?:]*"
+    # "Can we vote until Friday?" asks about a vote that is already open.
+    rf"(?:(?:(?<!we vote),? (?P<only_closing>{_CLOSING_DAY}))?"
+    r"(?:,? (?:please|now))*[ .!?:]*"
     r"|(?: (?P<closing>(?:until|closing) [^:]{1,30}?))?"
     r"(?: ?:| -| (?:on|about):?|(?= (?:whether|should|shall) )) "
     rf"(?!{_ABOUT_DATES}|(?:it|this|that|[A-Z]-\d+)\W*$)"
@@ -134,6 +140,17 @@ _NEXT_ACTION = re.compile(
     r"|,? ?(?:(?:and|und|et|en|[yei&+]) )?A-)(?P<number>\d+)\b",
     re.IGNORECASE,
 )
+# Such a reason names an action that is to stay.
+_OVERLAP = (
+    r"(?:(?:duplicate|copy|part) of|duplicates|same as|(?:covered|replaced) by"
+    r"|(?:covered|included) in|merged (?:into|with)) A-\d+"
+)
+REASON_THEN_CANCEL = re.compile(
+    r"(?i)A-\d+ (?:is|was) (?!(?:\w+ )?(?:done|finished|completed?)\b)"
+    rf"((?:{_OVERLAP}|(?!A-\d)[^,;.?])+?)(?:[.,;!]| -| so) "
+    r"(?:so |(?:can|could) you |you can |please )*"
+    r"(?:cancel|delete|remove|drop|scrap) (?:it|this|that)(?:,? please)?\W*"
+)
 _CONJUNCTION = re.compile(r",? (?:and|n?or|&) (?:[io]n )?")
 _REMIND_ME_WHEN = re.compile(
     r"(?i)\bremind me (?:on|by) (?P<when>[^,]{1,30}?) to (?P<task>.+)"
@@ -145,8 +162,10 @@ _DUE_PERIOD = re.compile(
 _MY_ACTIONS = re.compile(r"(?i)\bmy (?:open |overdue )?(?:action|task|to-?do)")
 _THIS_PERIOD = re.compile(r"\bthis (?:week|month|quarter|year)\b")
 _DAYS_OF_ONE_MONTH = re.compile(
-    r"(?<![:.])\b(\d\d?(?:, \d\d?)* (?:and|or) \d\d?) ([A-Z]\w+)"
+    r"(?<![:./-])(?<!\bat )\b(\d\d?(?:, \d\d?)*(?: (?:and|or|to) | ?- ?))"
+    rf"(?=\d\d?( (?:{'|'.join(slots.MONTHS)})(?: 20\d\d)?))"
 )
+_BETWEEN_OPTIONS = re.compile(r"(?: \w+){,2},? or (?:\w+ ){,2}|,? and |, ")
 _POLL_SUBJECT = re.compile(
     r"(?i)\b(?:poll|dates?|days?) for (?:the|our|an?) (?!(?:next )?(?:meeting|call)\b)"
     r"([^\W\d]+(?: [^\W\d]+){0,3}?)(?:[,:?]| on) "
@@ -185,7 +204,8 @@ class Context:
     those that they can only see or take on. ``similar_titles`` looks up the practices,
     recommendations and decisions that have words of a text. ``current_polls`` are the
     numbers of the polls that have not been decided or cancelled. ``names`` looks up
-    the members' names, by Slack user id.
+    the members' names, by Slack user id. ``copies`` are, for each managed action that
+    was given to several clusters, the numbers of all its open copies.
     """
 
     today: date
@@ -201,6 +221,7 @@ class Context:
     other_actions: Mapping[str, str] = field(default_factory=dict)
     similar_titles: Callable[[str], Mapping[str, str]] | None = None
     names: Callable[[], Mapping[str, str]] = dict
+    copies: Mapping[str, Sequence[int]] = field(default_factory=dict)
 
 
 def read_slots(intent: Intent, line: str, context: Context | None) -> tuple[str, Slots]:
@@ -226,6 +247,8 @@ def read_slots(intent: Intent, line: str, context: Context | None) -> tuple[str,
         actions += f"{separator}A-{match['number']}"
         rest = rest[match.end() :]
     name, values = _read_slots(intent, line[: first.end()] + rest, context)
+    if name == "/action cancel":
+        values["text"] = _reason_to_cancel(line, values["text"])
     unread = rest.replace(values.get("text") or "\0", "")
     # A reason may name another action, but "and so is A-2" is no result.
     named = _ACTION.findall(rest if name == "/action done" else unread)
@@ -233,6 +256,14 @@ def read_slots(intent: Intent, line: str, context: Context | None) -> tuple[str,
     if others or may_continue(unread, is_date="{when}" in intent.line):
         return "/action list", {}  # never offer to change only some of those named
     return name, values | {"A": actions}
+
+
+def _reason_to_cancel(line: str, tagged: str) -> str:
+    """Return a reason that comes first or names an action; the tagger misses those."""
+    if request := REASON_THEN_CANCEL.fullmatch(line):
+        return request[1]
+    overlap = re.search(_OVERLAP, line)
+    return overlap[0] if overlap and overlap[0] not in tagged else tagged
 
 
 def _later_period(line: str, context: Context | None) -> str:
@@ -549,9 +580,12 @@ def _poll(line: str, context: Context | None) -> str:
 def _decision_slots(line: str, text: str) -> Slots:
     """Tell a request for a written vote from a decision that has been taken."""
     method = slots.keyword("method", line.replace(text or "\0", " "))
-    if VOTE_REQUEST.fullmatch(line):
-        method = "written vote"
     voting = "Start a written vote on" if text else "Start a written vote"
+    if vote := VOTE_REQUEST.fullmatch(line):
+        method = "written vote"
+        if closing := vote["only_closing"]:
+            method += f" {closing}"
+            voting += f" ({closing})"
     return {
         "deciding": voting if method else "Record the decision",
         "subject": text,
@@ -561,8 +595,10 @@ def _decision_slots(line: str, text: str) -> Slots:
 
 def _question(text: str, line: str) -> str:
     """Return what the group is to be asked, in words that stand on their own."""
-    opening = "whether " if text and f" if {text}" in line else ""
-    return opening + _CALL_FOR_PRACTICES.sub("practices about ", text)
+    # Without this word, which the tagger may leave out, it would be a statement.
+    if text and re.search(rf"(?i)\b(?:if|whether) {re.escape(text)}", line):
+        return f"whether {text}"
+    return _CALL_FOR_PRACTICES.sub("practices about ", text)
 
 
 def _leading_deadline(opening: str, task: str) -> str:
@@ -595,10 +631,7 @@ def _time_slots(
             due = context.due_dates.get(values["A"]) if is_extension else None
             times["when"] = _format_day((due or context.today) + duration)
     elif intent.name == "/meeting poll" and phrases[:1] != ["next week"]:
-        first_day = re.search(
-            r"(?<![:.])\b(\d\d?)(?:, \d\d?)* (?:and|or|to|-) \d\d? ([A-Z]\w+)", english
-        )
-        start = [" ".join(first_day.groups())] if first_day else phrases[:1]
+        start = [day[0] for day in slots.find_dates(_with_each_month(english))]
         times["since"] = _proposed_times(english, context) or _day(start, context)
     elif context and intent.name == "/sig recap":
         since = slots.find_day(english, context.today, is_past=True)
@@ -622,25 +655,33 @@ def _with_poll_title(options: str, line: str) -> str:
     return f"{subject[1][0].upper()}{subject[1][1:]} {options}"
 
 
+def _with_each_month(english: str) -> str:
+    """Write "18 or 25 May" as "18 May or 25 May"."""
+    return _DAYS_OF_ONE_MONTH.sub(
+        lambda days: re.sub(r"\d+", rf"\g<0>{days[2]}", days[1]), english
+    )
+
+
 def _proposed_times(english: str, context: Context | None) -> str:
     """Return a poll's options, if it has a choice of days or a time for each."""
-    time = slots.find_time(english)
-    if listed := _DAYS_OF_ONE_MONTH.search(english):
-        numbers = re.findall(r"\d+", listed[1])
-        if not time and " or " in listed[1]:  # "between 3 and 7 May" is a period
-            return "; ".join(_day([f"{each} {listed[2]}"], context) for each in numbers)
-        english = " ".join(f"{number} {listed[2]} at {time}" for number in numbers)
+    english = _with_each_month(english)
     days = slots.find_dates(english)
-    ends = [*(day.start() for day in days[1:]), len(english)]
-    options = [
-        f"{_day([day[0]], context)} {own}"
-        for day, end in zip(days, ends, strict=False)
-        if (own := slots.find_time(english[day.end() : end]))
-    ]
-    gaps = (english[first.end() : second.start()] for first, second in pairwise(days))
-    if not time and any(" or " in gap for gap in gaps):
-        options = [_day([day[0]], context) for day in days]
-    return "; ".join(options) if len(options) == len(days) > 1 else ""
+    gaps = [english[first.end() : second.start()] for first, second in pairwise(days)]
+    if not gaps:
+        return ""
+    times = [slots.find_time(after) for after in (*gaps, english[days[-1].end() :])]
+    if not all(times):
+        joined = [i for i, gap in enumerate(gaps) if _BETWEEN_OPTIONS.fullmatch(gap)]
+        time = slots.find_time(english)
+        is_choice = any(" or " in gaps[index] for index in joined)
+        if not (is_choice or (time and "between " not in english)):
+            return ""
+        days = [day for i, day in enumerate(days) if i in joined or i - 1 in joined]
+        times = [time] * len(days)
+    return "; ".join(
+        f"{_day([day[0]], context)} {time}".strip()
+        for day, time in zip(days, times, strict=True)
+    )
 
 
 def _meeting_date(english: str, dates: Sequence[re.Match[str]]) -> str:

@@ -5,6 +5,7 @@ from collections.abc import Callable, Mapping, Sequence
 from functools import lru_cache
 from typing import NamedTuple
 
+from bot.domain.actions.numbers import format_numbers
 from bot.domain.common.text import normalise_line
 from bot.domain.whitepaper.sections import WHOLE_PAPER, split_comment
 from bot.intents import classifier, own_actions
@@ -23,6 +24,7 @@ from bot.intents.catalogue import (
 from bot.intents.classifier import Prediction
 from bot.intents.context import (
     AGENDA_TOPIC,
+    REASON_THEN_CANCEL,
     VOTE_REQUEST,
     Context,
     describe_section,
@@ -117,6 +119,12 @@ _MOVE = re.compile(r"(?i)(?:please )?(?:move|reschedule|postpone)\b")
 _TAKE_OVER = re.compile(
     r"(?i)(?:I(?:['\u2019]ll| will| can| could)?|let me|(?:can|could|may) I) "
     r"take (?:over )?A-\d+ (?:over )?(?:from|for) (?!.*\b(?:give|assign|pass|hand)\b)"
+)
+_FOR_ALL_CLUSTERS = re.compile(
+    r"(?i)(?!.*\b(?:my|our|except|apart|but|only|almost|nearly|not)\b)"
+    r"(?:all (?!done|finished|good|set)|.*\b(?<!\bto )(?<!thanks )"
+    r"(?:every(?:one|body)|(?:all(?: the)?|every|each) clusters?|them all|all of them"
+    r"|(?:for|mark|close|cancel|postpone|received|got) all)\b)"
 )
 _BARE_HANDOVER = re.compile(
     r"(?i)(?:\w+,? )?(?:t?here (?:you (?:go|are)|it is|they are)|attached|voil[aà])\W*"
@@ -258,6 +266,9 @@ def recognise(
             or _promised_action(line, recognition, catalogue)
             or recognition
         )
+        if _FOR_ALL_CLUSTERS.match(line):
+            choices = [_for_all_copies(each, context) for each in recognition.choices]
+            recognition = recognition._replace(choices=choices)
     if recognition.guess:
         recognition = Recognition(recognition.guess, recognition.choices[:1])
     return recognition
@@ -366,6 +377,18 @@ def _named_action(
     return _with_title(name, _choice(name, request, catalogue, context), named)
 
 
+def _for_all_copies(choice: Choice, context: Context) -> Choice:
+    """Extend a change to one cluster's copy of an action to all the open copies."""
+    invocation = choice.invocation
+    change = re.match(r"/action (?:done|cancel|due) (A-\d+)", invocation.line)
+    if change is None or change[1] not in context.copies:
+        return choice
+    refs = format_numbers(context.copies[change[1]])
+    about = invocation.about.replace(change[1], refs, 1)
+    label = choice.label.replace(change[1], refs, 1)
+    return Choice(invocation._replace(about=about), label)
+
+
 def _names_meeting(line: str, context: Context) -> bool:
     """Whether a request says "meeting", or quotes the title of one."""
     titles = {meeting.ref: meeting.title for meeting in context.upcoming}
@@ -416,6 +439,7 @@ def _classify(line: str, catalogue: Catalogue, context: Context | None) -> Recog
     exact = "/meeting agenda …" if _AGENDA_REQUEST.fullmatch(line) else exact
     exact = "/meeting template" if _TEMPLATE.search(line) else exact
     exact = "/action take" if _TAKE_OVER.match(line) else exact
+    exact = "/action cancel" if REASON_THEN_CANCEL.fullmatch(line) else exact
     is_vote = VOTE_REQUEST.fullmatch(line)
     exact = "/decision …" if is_vote else exact
     if exact and possible(exact):

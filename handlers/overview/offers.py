@@ -45,8 +45,18 @@ def with_open_actions(request: Request, context: Context) -> Context:
     }
     context = replace(context, due_dates={**context.due_dates, **due_dates})
     if request.caller.may(clock, Permission.MANAGE_ACTIONS):
-        return replace(context, own_actions=own, managed_actions=others)
+        shared = _open_copies(views)
+        return replace(context, own_actions=own, managed_actions=others, copies=shared)
     return replace(context, own_actions=own, other_actions=others)
+
+
+def _open_copies(views: Sequence[ActionView]) -> dict[str, list[int]]:
+    """Return the numbers of each shared action's open copies, by their references."""
+    copies: dict[str, list[int]] = {}
+    for view in views:
+        numbers = [each.action.number for each in view.copies if each.action.is_open]
+        copies |= {each.action.ref: numbers for each in view.copies if numbers}
+    return copies
 
 
 def _open_actions(request: Request, *, is_mine: bool) -> Sequence[ActionView]:

@@ -1,5 +1,6 @@
 """The grammar of commands, with the declared wordings. The lines are model-written."""
 
+from dataclasses import replace
 from datetime import date, datetime
 
 import pytest
@@ -58,13 +59,13 @@ def cases(reading):
     ]
 
 
-def read_sentence(typed):
+def read_sentence(typed, context=CONTEXT):
     names = {name: {"", "new", *HELP.subcommands(name)} for name in HELP.commands}
     catalogue = Catalogue(INTENTS, names)
     if not typed.startswith("/"):
-        return recognise(typed, catalogue, CONTEXT)
+        return recognise(typed, catalogue, context)
     command, _, text = typed.partition(" ")
-    return recognise_about(command, text, catalogue, CONTEXT)
+    return recognise_about(command, text, catalogue, context)
 
 
 @pytest.mark.parametrize(("typed", "expected"), cases("runs"))
@@ -88,6 +89,43 @@ def test_question_for_the_group_stays_a_question():
     first, *_ = read_sentence("ask the group if we should invite Oslo").choices
 
     assert first.invocation.line == "/sig ask whether we should invite Oslo"
+
+
+@pytest.mark.parametrize(
+    ("typed", "expected"),
+    [
+        ("All letters have arrived, mark them done", "done A-2 to A-4"),
+        ("/action all letters have arrived, mark them done", "done A-2 to A-4"),
+        ("everyone has sent the letter", "done A-2 to A-4"),
+        ("postpone the letters to 5 May for everyone", "due A-2 to A-4 5 May 2027"),
+        ("I sent our letter", "done A-3"),
+        ("I sent the letter to all clusters", "done A-3"),
+        ("All done with the letter", "done A-3"),
+        ("All our letters are sent", "done A-3"),
+        ("everyone has sent the letter except Anna", "done A-3"),
+        ("A-3 is done, thanks everyone", "done A-3"),
+    ],
+)
+def test_sentence_about_all_clusters_is_about_every_copy(typed, expected):
+    context = replace(
+        CONTEXT,
+        own_actions={"A-3": "send a letter"},
+        managed_actions={"A-2": "send a letter"},
+        copies=dict.fromkeys(("A-2", "A-3", "A-4"), (2, 3, 4)),
+    )
+
+    first, *_ = read_sentence(typed, context).choices
+
+    assert first.invocation.about.startswith(expected)
+
+
+@pytest.mark.parametrize(
+    "typed", ["can we vote until Friday?", "start a vote until Friday on dates"]
+)
+def test_closing_day_alone_does_not_make_a_request_for_a_vote(typed):
+    recognition = read_sentence(typed)
+
+    assert recognition.intent != "/decision …"
 
 
 @pytest.mark.parametrize(("typed", "expected"), cases("means"))
