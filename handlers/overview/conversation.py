@@ -10,7 +10,9 @@ from bot.domain.common.errors import (
 )
 from bot.domain.common.files.content import is_content
 from bot.domain.common.pasting import slack_input
+from bot.domain.common.permissions import Permission
 from bot.domain.common.text import MENTION, decode_slack
+from bot.domain.meetings.views import MeetingFilter
 from bot.intents import catalogue, slots, subjects
 from bot.intents.context import Context
 from bot.intents.recognition import (
@@ -20,6 +22,7 @@ from bot.intents.recognition import (
     recognise,
 )
 from bot.services.group import members
+from bot.services.meetings import queries as meeting_queries
 from bot.services.overview import home
 from bot.slack import origins
 from bot.slack.callers import possible_groups
@@ -50,6 +53,12 @@ _FORWARDED_FILES = (
 )
 # Events with these fields are files, edits, deletions or joins, not requests.
 _IGNORED_FIELDS = ("subtype", "edited", "hidden")
+# Members can't start these themselves, but may want the group to.
+_FOR_THE_CHAIR = {
+    "/meeting poll": Permission.POLL_DATES,
+    "/decision …": Permission.RECORD_DECISION,
+    "/sig ask": Permission.ASK_CLUSTERS,
+}
 _SUBJECTS = {
     "/sig": summary.screen,  # for guests, who may not see who is in the group
     "/meeting": summary.meetings,
@@ -209,12 +218,21 @@ def _answer_in(request: Request, sig_id: int, text: str) -> None:
     caller = member_or_welcome(request, sig_id, asked)
     if caller is None:
         return
-    sig = caller.sig
     request = replace(request, known_caller=caller)
     if text in _SUBJECTS:
         _show_subject(request, text)
         return
     text, recognition = _recognise(request, text)
+    needed = _FOR_THE_CHAIR.get(recognition.intent)
+    if needed and not caller.may(request.deps.clock, needed):
+        _refer_to_chair(request, needed, text)
+    else:
+        _respond(request, recognition, text)
+
+
+def _respond(request: Request, recognition: Recognition, text: str) -> None:
+    """Run what was asked for, or ask for confirmation or clarification."""
+    sig = request.caller.sig
     _show_action_that_is_taken(request, recognition)
     recognition = offers.screen(request, recognition)
     if invocation := _immediate(request, recognition):
@@ -233,6 +251,14 @@ def _answer_in(request: Request, sig_id: int, text: str) -> None:
         request.reply(summary.screen(request.read(home.read, offsets={})))
     else:
         request.reply(conversation.small_talk(sig, recognition.intent))
+
+
+def _refer_to_chair(request: Request, needed: Permission, text: str) -> None:
+    """Refuse a request, and offer to propose its words for the next meeting."""
+    roster = contexts.read_if_allowed(request, members.list_members)
+    coming = request.read(meeting_queries.list_meetings, period=MeetingFilter.COMING)
+    proposal = f"{coming.meetings[0].ref} {text}" if coming.meetings else ""
+    request.reply(conversation.referral(request.caller.sig, needed, roster, proposal))
 
 
 def _show_action_that_is_taken(request: Request, recognition: Recognition) -> None:

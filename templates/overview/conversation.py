@@ -7,8 +7,10 @@ from typing import Any
 from slack_sdk.models.blocks import ButtonElement
 from slack_sdk.models.views import View
 
+from bot.domain.common.permissions import Permission, Role, who_may
 from bot.domain.common.text import MENTION, decode_slack
 from bot.domain.common.words import is_query
+from bot.domain.group.members import Roster
 from bot.domain.group.models import Sig
 from bot.intents import catalogue
 from bot.intents.recognition import Choice, Invocation, Recognition
@@ -16,6 +18,7 @@ from templates.common import buttons, forms, menus
 from templates.common.help import Help
 from templates.common.messages import Post, button, paragraph
 from templates.common.text import mrkdwn, plain, truncate
+from templates.group.members import member_name
 from templates.group.picker import group_modal
 
 WHICH = "home_which_group"
@@ -116,6 +119,23 @@ def confirmation(sig: Sig, choice: Choice, alternative: Choice | None = None) ->
             sig, alternative.label, buttons.INTENT_ACTIONS[1], alternative
         )
     return Post.of(f"{question}?", menus.answers([yes, other]))
+
+
+def referral(
+    sig: Sig, permission: Permission, roster: Roster | None, proposal: str
+) -> Post:
+    """Refuse a request and name whom to ask; a ``proposal`` is for the agenda."""
+    members = [entry.member for entry in roster.entries] if roster else []
+    chairs = [m for m in members if m.is_active and m.membership.role is Role.CHAIR]
+    names = " or ".join(map(member_name, chairs)) or "your chair"
+    is_decision = permission is Permission.RECORD_DECISION
+    task = f"start a vote or {permission}" if is_decision else permission
+    text = f"Only {who_may(permission).lower()} can {task}. Please ask {names}"
+    if not proposal:
+        return paragraph(f"{text}.")
+    choice = Choice(Invocation("/meeting", f"agenda {proposal}"), "Propose an item")
+    propose = _choice_button(sig, choice.label, buttons.INTENT_ACTIONS[0], choice)
+    return paragraph(f"{text}, or propose it for the next meeting's agenda.", propose)
 
 
 def clarification(sig: Sig, recognition: Recognition, request: str) -> Post:

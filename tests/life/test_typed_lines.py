@@ -235,6 +235,57 @@ def test_closing_day_of_a_vote_is_filled_in(group):
     assert "voting deadline: " in str(chair.client.view)
 
 
+def test_vote_with_only_a_closing_day_leaves_the_proposal_empty(group):
+    chair = group.chair.say("start a vote until Friday")
+    assert "Start a written vote (until Friday)?" in chair.last.reply
+
+    views = [
+        chair.press("Yes").client.view,
+        chair.type("/decision start a vote until Friday").client.view,
+        chair.type("/decision vote closing on Friday").client.view,
+    ]
+
+    for values in map(read_values, views):
+        assert not values["text"]
+        assert (values["kind"], values["ends_on"]) == (
+            "written_procedure",
+            "2026-11-27",
+        )
+
+
+def test_member_cannot_start_a_poll_or_vote_but_can_propose_it(group):
+    member = next(each for each in group.people if each.role == "member")
+    chair = f"<@{group.chair.account}>"
+    for text in (
+        "can we find a date for the site visit, 15 or 17 December?",
+        "start a vote on the logo",
+    ):
+        assert chair in member.say(text).last.reply
+
+        member.press("Propose an item")
+
+        assert read_values(member.client.view)["title"] == text
+        member.close()
+
+    group.chair.type("/meeting cancel M-1").submit()
+    assert f"Please ask {chair}." in member.say("start a poll").last.reply
+    assert not member.offered()
+
+
+def test_chair_can_close_a_task_for_all_clusters_in_words(group):
+    chair = group.chair
+    chair.type("/action all clusters to send a letter of support").press("Save.*")
+    member = next(each for each in group.people if each.role == "member")
+    report = "All letters have arrived, mark them done"
+
+    assert "A-2 to A-4" not in member.say(report).last.reply
+    member.press("Yes")
+    chair.say(report).press("Yes")
+
+    statuses = group.bot.values("SELECT status FROM action_item ORDER BY number")
+    assert statuses == ["open", "done", "done", "done"]
+
+
 def test_comment_after_a_sections_number_fills_in_the_form(group):
     chair = group.chair.type("/whitepaper comment section 3 mention rural regions")
 
