@@ -357,9 +357,9 @@ def _named_action(
     named = finishable or find_named(line, context.other_actions)
     if named is None:
         return None
-    is_move = recognition.intent == "/meeting move"
-    may_postpone = is_move and not _names_meeting(line, context)
-    may_name = may_postpone or recognition.intent in _MAY_NAME_ACTION
+    changes_meeting = recognition.intent in {"/meeting move", "/meeting cancel"}
+    is_misread = changes_meeting and not _names_meeting(line, context)
+    may_name = is_misread or recognition.intent in _MAY_NAME_ACTION
     if recognition.is_sure and not may_name:
         return None
     # With its reference in place of its title, the wording is clearer.

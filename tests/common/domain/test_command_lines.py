@@ -120,6 +120,19 @@ def test_sentence_about_all_clusters_is_about_every_copy(typed, expected):
 
 
 @pytest.mark.parametrize(
+    ("typed", "expected"),
+    [
+        ("cancel the letters of support", "/action cancel"),
+        ("cancel the meeting about the letters of support", "/meeting cancel"),
+    ],
+)
+def test_cancelling_an_action_by_its_title_leaves_the_meeting(typed, expected):
+    context = replace(CONTEXT, managed_actions={"A-2": "Send the letters of support"})
+
+    assert read_sentence(typed, context).intent == expected
+
+
+@pytest.mark.parametrize(
     "typed", ["can we vote until Friday?", "start a vote until Friday on dates"]
 )
 def test_closing_day_alone_does_not_make_a_request_for_a_vote(typed):
