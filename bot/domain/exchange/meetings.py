@@ -142,7 +142,8 @@ class MinutesFeedbackRecord:
 class ApprovalRecord:
     """Which revision was approved, when, by whom and at which meeting."""
 
-    revision: Annotated[int, REVISION]
+    # 0 for minutes that were imported without a text.
+    revision: Annotated[int, replace(REVISION, low=0)]
     approved_on: Annotated[date, Day()]
     approved_in: Annotated[int | None, ReferenceField(RecordKind.MEETING)] = None
     person: Annotated[str | None, PERSON] = None
@@ -264,7 +265,7 @@ def _validate_meeting(meeting: MeetingRecord, reader: ObjectReader) -> MeetingRe
     for index, note in enumerate(meeting.notes):
         check_agenda_position(reader, note.point, item_count, f"notes[{index}].point")
     revisions = {version.revision for version in meeting.minutes}
-    if meeting.approval and meeting.approval.revision not in revisions:
+    if meeting.approval and meeting.approval.revision not in {0, *revisions}:
         reader.add_error(
             "approval.revision", "The minutes have no revision with this number."
         )

@@ -395,8 +395,7 @@ def _save_feedback(
 def require_approvable(record: MinutesSource, revision: int) -> None:
     """Refuse a version that is outdated or has open corrections."""
     ref = record.meeting.ref
-    latest = record.newest
-    if latest is None or latest.revision != revision:
+    if record.revision != revision:
         raise StaleVersionError(_EDITED.format(ref=ref, step="approving"))
     if record.corrections:
         raise InvalidTransitionError(
@@ -405,6 +404,9 @@ def require_approvable(record: MinutesSource, revision: int) -> None:
             "mark each correction as resolved first.",
             next_step=f"/meeting minutes {ref}",
         )
+    latest = record.newest
+    if latest is None:  # imported minutes may have no text to compare with
+        return
     has_additions = record.without_listed.takes_in.exceeds(latest.takes_in)
     if has_additions or any(lists.changed_outcomes(record)):
         raise InvalidTransitionError(

@@ -39,6 +39,16 @@ def test_sample_opens_without_warnings_or_findings(new_demo_folder):
         assert paper.lower().count("endorsed by") == 1
 
 
+def test_last_minutes_of_the_sample_can_be_approved(new_demo_folder):
+    with demo.running(new_demo_folder(), clock=SimulatedClock(lambda: NOW)) as stage:
+        chair = stage.person(CHAIR)
+        chair.command("/meeting", "minutes M-11", channel=CHANNEL)
+
+        chair.press(stage.ephemeral(chair, "Awaiting approval"), "Approve")
+
+        stage.ephemeral(chair, "approved")
+
+
 def test_empty_demo_has_guest_and_email(new_demo_folder):
     clock = SimulatedClock(lambda: NOW)
     with demo.running_empty(new_demo_folder(), clock=clock) as stage:
