@@ -43,6 +43,7 @@ from bot.slack.names import NameCache
 from storage.common.database import Database
 from templates.common.words import count, long_date
 from templates.minutes import blank, document, preview_items
+from templates.minutes.preview import early_notes
 
 commands = typer.Typer(
     help="Create minutes from a file of notes.", no_args_is_help=True
@@ -183,6 +184,8 @@ def _doubt(draft: NotesDraft) -> str:
             "This file seems to cover several meetings. Specify one of them with "
             "--meeting, or send the file to Convenor in Slack to choose a part."
         )
+    if early := early_notes(draft):
+        return f"Specify the meeting for these notes with --meeting. {early}"
     other = draft.readings[0].meeting
     likely = "another meeting" if other in {None, draft.meeting} else f"M-{other}"
     return (

@@ -177,9 +177,26 @@ def _head(draft: NotesDraft) -> str:
     return f"*Check the {subject}.* Nothing has been saved yet."
 
 
+def early_notes(draft: NotesDraft) -> str:
+    """Say why the latest meeting isn't among the readings; empty if it is."""
+    if draft.document or any(each.meeting == draft.meeting for each in draft.readings):
+        return ""
+    if draft.stated_meeting:
+        return (
+            f"They seem to be for M-{draft.stated_meeting}, which hasn't taken place."
+        )
+    day = long_date(draft.stated_on or draft.held_on)
+    return f"They're dated {day}, which is in the future."
+
+
 def _question(view: NotesPreview) -> str:
     """Ask which meeting, or which part of a running document, is meant."""
     draft = view.draft
+    if early := early_notes(draft):
+        return (
+            f"*Which meeting are these notes for?* {early} Send them again after the "
+            "meeting, or select *Change* if it has already been held."
+        )
     if not (draft.document or draft.stated_on or draft.stated_meeting):
         return (
             "*Which meeting are these notes for?* They have no date, and "

@@ -141,6 +141,14 @@ def test_invalid_input_is_rejected_despite_yes(group, run, text, options, error)
     assert stored(group, actions.all_actions) == ()
 
 
+def test_notes_with_a_future_date_do_not_replace_minutes(group, run):
+    run(NOTES, "--yes")
+
+    result = run("Meeting of 10 April 2027\n\nDecision: We stay", "--yes")
+
+    assert (result.exit_code, "in the future" in result.stderr) == (1, True)
+
+
 @pytest.mark.essential
 def test_dry_run_works_without_group(run, tmp_path):
     url = f"sqlite:///{tmp_path}/none.db"

@@ -12,6 +12,7 @@ from bot.domain.common.errors import (
 from bot.services import decisions
 from bot.services.actions import commands as actions
 from bot.services.meetings import attendance
+from bot.services.minutes.notes import drafts
 from storage.actions import statements
 from templates.meetings import attendance as attendance_views
 
@@ -21,6 +22,7 @@ from support.meetings.monthly_minutes import (
     shown,
     table,
 )
+from support.meetings.saved_notes import NAMES
 
 pytestmark = pytest.mark.extended
 
@@ -51,6 +53,36 @@ def test_correction_is_not_asked_about_if_no_meeting_awaits_notes(group):
     group.save(2, FEBRUARY)
 
     assert not group.preview(None, COPY).draft.must_choose
+
+
+@pytest.mark.parametrize(
+    ("held", "heading", "reason"),
+    [
+        (None, "Minutes of M-3, 12 March 2027", "M-3, which hasn't taken place"),
+        (None, "Minutes of M-3", "M-3, which hasn't taken place"),
+        (3, "Minutes", "M-3, which hasn't taken place"),
+        (None, "Meeting of 12 March 2027", "12 March 2027, which is in the future"),
+    ],
+)
+def test_notes_for_a_future_meeting_are_not_offered_as_a_correction(
+    group, held, heading, reason
+):
+    group.save(2, FEBRUARY)
+    text = f"# {heading}\n\nPresent: Anna Tamm\n\nDecision: Buy a van"
+
+    draft = group.do(drafts.parse, text=text, names=NAMES, held=held)
+    question = shown(group.do(drafts.store, draft=draft))
+
+    assert reason in question
+    assert "M-2" not in question
+    assert "Save and post" not in question
+
+
+def test_early_template_is_not_offered_to_a_meeting_that_awaits_notes(group):
+    question = shown(group.preview(None, f"{group.template(3)}\nDecision: Buy a van"))
+
+    assert "M-3, which hasn't taken place" in question
+    assert "Save and post" not in question
 
 
 def test_one_move_repairs_both_meetings(group):

@@ -127,7 +127,8 @@ def _read_text(
     if not parts:
         draft = _read_meeting(work, text, names, past, held)
         draft = _given_saved_minutes(work, draft, names, past)
-        return draft if held else _with_doubted_date(work, draft, past)
+        is_chosen = isinstance(held, date) or find_meeting(past, held)
+        return draft if is_chosen else _with_doubted_date(work, draft, past)
     meeting = find_meeting(past, held)
     day = meeting.starts_local.date() if meeting else held
     near = [
@@ -195,9 +196,18 @@ def read_minutes(
 def _with_doubted_date(
     work: UnitOfWork, draft: NotesDraft, past: Sequence[Meeting]
 ) -> NotesDraft:
-    """Ask before notes with no date, or an old one, replace minutes."""
+    """Ask before notes with no date, or an old or future one, replace minutes.
+
+    Notes that name a future meeting are asked about even if they would replace none.
+    """
     dated = find_meeting(past, draft.meeting)
-    if not (dated and draft.text) or dated.minutes_status is MinutesStatus.NONE:
+    if not (dated and draft.text):
+        return draft
+    is_dated = draft.stated_on is not None and draft.stated_on <= work.today
+    is_named = draft.stated_meeting == draft.meeting
+    is_early = (draft.stated_on or draft.stated_meeting) and not (is_dated or is_named)
+    is_first = dated.minutes_status is MinutesStatus.NONE
+    if is_first and not (is_early and draft.stated_meeting):
         return draft
     possible = []
     for meeting in reversed(past[: past.index(dated)]):
@@ -207,12 +217,12 @@ def _with_doubted_date(
         is_awaited = not (has_minutes or meeting.minutes_waived)
         if is_awaited or (draft.stated_on and draft.stated_on in dates):
             possible.append(meeting)
-    is_dated = draft.stated_on is not None and draft.stated_on <= work.today
-    if not possible and (is_dated or draft.stated_meeting == draft.meeting):
+    if not possible and (is_dated or is_named):
         return draft
     readings = [
         Reading(day=meeting.starts_local.date(), meeting=meeting.number)
         for meeting in (*possible[-_MAX_PARTS:], dated)
+        if not is_early
     ]
     if not (possible or find_meeting(past, work.today)):
         readings.insert(0, Reading(day=work.today))
