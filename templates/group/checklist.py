@@ -1,5 +1,7 @@
 """The checklist for a new group, shown after setup and on Home."""
 
+from functools import partial
+
 from slack_sdk.models.blocks import Block, ButtonElement
 
 from bot.domain.group.models import Sig
@@ -15,25 +17,26 @@ INVITE = "home_invite_channel"
 
 def checklist(steps: FirstSteps, sig_id: int) -> list[Block]:
     """Return the steps under their heading; empty once all are done."""
-    rows = step_rows(steps, sig_id)
+    rows = step_rows(steps, sig_id, box="")  # unlike Home, a reply is never updated
     return [section("*Get started*"), *rows] if rows else []
 
 
-def step_rows(steps: FirstSteps, sig_id: int) -> list[Block]:
+def step_rows(steps: FirstSteps, sig_id: int, *, box: str = "⬜ ") -> list[Block]:
     """Return the steps, with a button for each open one; empty once all are done."""
     if steps.is_done:
         return []
+    step = partial(_step, box=box)
     schedule = buttons.button("Schedule", buttons.SCHEDULE, sig_id)
     invite = buttons.button("Invite", INVITE, sig_id)
     ask = buttons.button("Ask", buttons.ASK_FOR_PRACTICES, sig_id)
     cluster = button("Add", member_views.CHOOSE_CLUSTER, sig_id)
     return [
-        _step("Schedule the monthly meeting", schedule, is_done=steps.has_meeting),
-        _step("Invite the people in the channel", invite, is_done=steps.has_invited),
-        _step(
+        step("Schedule the monthly meeting", schedule, is_done=steps.has_meeting),
+        step("Invite the people in the channel", invite, is_done=steps.has_invited),
+        step(
             "Ask clusters to share their first practices", ask, is_done=steps.has_survey
         ),
-        _step("Add your own cluster (optional)", cluster, is_done=steps.has_cluster),
+        step("Add your own cluster (optional)", cluster, is_done=steps.has_cluster),
     ]
 
 
@@ -63,7 +66,7 @@ def invitations_sent(number: int, *, already: int = 0, guests: int = 0) -> Post:
     return paragraph(" ".join(lines))
 
 
-def _step(text: str, action: ButtonElement, *, is_done: bool) -> Block:
+def _step(text: str, action: ButtonElement, *, is_done: bool, box: str) -> Block:
     if is_done:
         return section(f":white_check_mark: {text}")
-    return section(f"⬜ {text}", action)
+    return section(f"{box}{text}", action)

@@ -140,6 +140,16 @@ def test_notices_are_valid_and_escape_name(view):
     assert len(content["text"]) < 3000
 
 
+def test_only_home_has_boxes_because_the_reply_is_never_updated():
+    steps = FirstSteps(has_meeting=False)
+    reply = str(checklist.setup_confirmation(LONGEST, steps).content())
+    home = str([row.to_dict() for row in checklist.step_rows(steps, LONGEST.id)])
+
+    assert "Schedule the monthly meeting" in reply
+    assert "⬜" not in reply
+    assert "⬜ Schedule the monthly meeting" in home
+
+
 def test_setup_modal_from_earlier_release_is_parsed():
     meta = json.dumps({"c": "C1", "t": SHORT})
     view = {"callback_id": "sig_setup_4", "private_metadata": meta}
