@@ -454,3 +454,16 @@ def test_opening_request_is_not_part_of_the_practice(wish):
     text = f"Night nurses. {BODY}"
 
     assert extract_practice(f"{wish} practice: {text}") == extract_practice(text)
+
+
+@pytest.mark.parametrize(
+    ("typed", "expected"),
+    [("in our", "In our"), ("today, our", "Today, our"), ("eHealth", "eHealth")],
+)
+def test_text_after_an_opening_request_starts_with_a_capital(typed, expected):
+    rest = "wards let patients order their meal on a tablet. Plate waste fell."
+
+    practice = extract_practice(f"I want to share a good practice: {typed} {rest}")
+
+    assert practice == extract_practice(f"{expected} {rest}")
+    assert f"{expected} wards" in str(practice)

@@ -35,6 +35,8 @@ _WISH_TO_SHARE = re.compile(
     r"|here(?: is|.s)|this is) (?:a|my|our)|our) (?:good |best |new )?practice"
     r"(?: from us| for the (?:white )?paper)?(?: ?:| [-\u2013])\s++(?=\S)"
 )
+# Unlike a link or an address.
+_PLAIN_WORD = re.compile(r"[^\W\d_][\w'\u2019-]*[,:]?\s")
 _THANKS = re.compile(r"(?i)(?:many )?thanks|thank you|cheers|best|br")
 _MAX_LINE_LENGTH = 200
 # A longer line under "Contact" or a signature is the start of the text again.
@@ -43,7 +45,9 @@ _MAX_DETAIL_WORDS = 8
 
 def split_covering_note(text: str) -> tuple[list[str], str]:
     """Return a message's greeting, if it has one, and the text below it."""
-    text = _WISH_TO_SHARE.sub("", text)
+    text, wishes = _WISH_TO_SHARE.subn("", text)
+    if wishes and _PLAIN_WORD.match(text) and text.split()[0].islower():
+        text = text[0].upper() + text[1:]
     note = _COVERING_NOTE.match(text)
     if note is None:
         return [], text
