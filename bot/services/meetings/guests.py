@@ -19,6 +19,7 @@ from bot.domain.meetings.calendars import (
 )
 from bot.services.group.members import Caller, invitation_form, today
 from bot.services.group.members import queries as member_queries
+from bot.services.group.members.commands import record_change
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
 from bot.services.meetings.calendars import catch_up
 from storage.common.database import Database
@@ -94,7 +95,7 @@ def _invite(
     guest = _find_guest(work, person_id)
     catch_up(work, guest)
     verb = "invited" if existing is None else "changed_invitation"
-    work.audit(verb, "person", person_id)
+    record_change(work, verb, person_id)
     return _view(guest, terms.organisation)
 
 

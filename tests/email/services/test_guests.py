@@ -205,3 +205,13 @@ def test_invalid_field_is_reported(group, sponsor, clusters, field, value):
 )
 def test_common_addresses_are_accepted(address):
     assert parse_email_address(f" {address} ") == address
+
+
+def test_inviter_is_warned_a_week_before_access_ends(group, sponsor, clusters):
+    guest = invite(group, sponsor, clusters)
+
+    with group.database.read() as session:
+        kind = MessageKind.EXTERNAL_ENDING.value
+        warning = session.exec(select(OutboxRow).where(OutboxRow.kind == kind)).one()
+        assert warning.recipient == "UMEMBER"
+        assert warning.due_at.date() == guest.expires_on - timedelta(days=7)
