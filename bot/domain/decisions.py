@@ -18,6 +18,7 @@ from bot.domain.common.records import (
 )
 from bot.domain.common.references import RecordKind, is_reference, parse
 from bot.domain.meetings.decisions import (
+    BALLOTED,
     ClusterVote,
     DecisionKind,
     RecordedDecision,
@@ -32,6 +33,10 @@ _DEADLINE_HINT = "A written procedure closes at the end of that day."
 _SUPERSEDES_HINT = "The number of an earlier decision, such as D-5."
 _DISSENT_HINT = "Anything that those who disagree want on record, in their own words."
 _NO_TEXT = "Enter the decision as a full sentence."
+_ONE_OPTION = (
+    "Clusters can only vote for or against. Name one option, as a statement. To let "
+    "them choose between options, send a survey with choices: /sig ask."
+)
 
 # "Vote counting is secret" is a decision's text, so a capital needs "on" or a colon.
 _CLOSES = (
@@ -50,15 +55,27 @@ _LAST_CLOSING_DAY = re.compile(
 # In "keep the survey open until Friday", the day is what the vote is about.
 _LASTING = re.compile(r"(?i)\b(?:keep|stay|remain|extend|postpon|delay|wait)")
 _WRITTEN = r"written (?:vote|procedure)"
+_VOTERS = r"(?:(?:all )?(?:the |our )?(?:members|clusters|group)|every(?:one|body))"
 # A pattern for the words that ask for a written vote, in a command or a sentence.
 NEW_VOTE = (
-    r"(?i:(?:start|open|launch|hold|call(?: for)?|create|have|run|set up|organi[sz]e) "
-    rf"an? (?:(?:new|formal|quick|online) )?(?:{_WRITTEN}|vote)|{_WRITTEN})"
+    r"(?i:(?:start|open|launch|hold|call(?: for)?|create|have|run|set up|organi[sz]e"
+    r"|(?:we|I) need|put (?:it |this |that )?to) "
+    rf"an? (?:(?:new|formal|quick|online) )?(?:{_WRITTEN}|vote)|{_WRITTEN}"
+    rf"|(?:let|have|ask|get) {_VOTERS} (?:to )?vote)"
 )
 _METHOD = re.compile(
-    rf"(?:(?P<written>(?i:{_WRITTEN})|{NEW_VOTE}(?=:| on | about | {_CLOSES} |$))"
+    rf"(?:(?P<written>(?i:{_WRITTEN})"
+    rf"|(?i:please )?{NEW_VOTE}(?=:| on | about | whether | {_CLOSES} |$))"
     r"|vote|Vote(?=:| on |$))"
     r"(?::| on | about | |$)"
+)
+_OR = r"\sor (?!(?:more|less|fewer|later|earlier|above|below)\b)"
+_EITHER_OR = re.compile(
+    rf"(?i){_OR}[^.!?\n]*\?"
+    rf"|^(?:whether|which|(?:should|shall|do) we)\b[^.!?]*{_OR}[^,.]*\.?$"
+)
+_YES_OR_NO = re.compile(
+    r"(?i)\bor (?:not?|against|reject) ?(?:[?.)]|$)|\bwhether or not\b"
 )
 
 
@@ -265,6 +282,9 @@ def validate_proposal(
     """
     form = FormReader({"text": proposal.text, "dissent": proposal.dissent})
     text, dissent = _parse_texts(form)
+    is_choice = _EITHER_OR.search(text) and not _YES_OR_NO.search(text)
+    if is_choice and proposal.kind in BALLOTED:
+        form.add_error("text", _ONE_OPTION)
     last = proposal.ends_on
     today = now.astimezone(ZoneInfo(zone)).date()
     if proposal.kind is not DecisionKind.WRITTEN:

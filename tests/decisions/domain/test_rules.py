@@ -266,3 +266,48 @@ def test_other_dates_are_no_closing_day(text):
     split = decision_rules.split_closing_day(text, today=date(2027, 1, 4))
 
     assert split == (text, None)
+
+
+@pytest.mark.parametrize(
+    "opening", ["please let the members vote on", "We need a vote on", "put to a vote:"]
+)
+def test_command_that_calls_for_a_vote_is_a_written_vote(opening):
+    assert split_method(f"{opening} the fee") == (DecisionKind.WRITTEN, "the fee")
+
+
+@pytest.mark.parametrize("kind", [DecisionKind.VOTE, DecisionKind.WRITTEN])
+@pytest.mark.parametrize(
+    "text",
+    [
+        "launch in Brussels or Lyon?",
+        "Brussels, Lyon or Paris? Please vote soon.",
+        "whether we hold the launch in Brussels or in Lyon",
+        "Should we launch in Brussels or in Norway",
+    ],
+)
+def test_vote_between_options_is_refused(text, kind):
+    proposal = make_proposal(text=text, kind=kind, ends_on=TODAY)
+
+    with pytest.raises(InvalidInputError, match="for or against") as caught:
+        decision_rules.validate_proposal(proposal, now=NOW, zone="UTC")
+
+    assert set(caught.value.fields) == {"text"}
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Members may pay by card or transfer",
+        "Members may pay by card or transfer. Do you agree?",
+        "Members may pay by card or transfer, yes or no?",
+        "Do we launch in Brussels or not?",
+        "Launch in Brussels: for or against?",
+        "whether or not members may pay by card or transfer",
+        "Whether online or in person, every meeting has minutes.",
+        "Should we admit clusters with ten or more members?",
+    ],
+)
+def test_vote_for_or_against_may_contain_or(text):
+    proposal = make_proposal(text=text, kind=DecisionKind.VOTE)
+
+    assert decision_rules.validate_proposal(proposal, now=NOW, zone="UTC") == proposal
