@@ -77,6 +77,7 @@ _CALL_FOR_PRACTICES = re.compile(
 _VOTE_COUNT = re.compile(
     r"\b\d\d? (?:to \d|(?:votes? )?(?:for|in favour|yes|no|against|abstentions?)\b)"
 )
+_VOTES_AGAINST = re.compile(r"\b\d\d? (?:votes? )?(?:against|no|abstentions?)\b")
 # The sentences around a question can hide its topic from the tagger.
 _QUESTION = re.compile(r"([^.!?]+)\?")
 # A poll's card only counts them.
@@ -108,7 +109,7 @@ _ABOUT_DATES = (
     rf"|.*\b(?:{_DAY_NAME}|\d\d?) or (?:on |in )?(?:\d\d? )?(?:{_DAY_NAME})\b"
 )
 _CLOSING_DAY = (
-    r"(?:(?:open )?until|closing|closes|deadline)(?: date)?(?: on)?"
+    r"(?:(?:open )?until|closing|(?:voting )?closes|deadline)(?: date)?(?: on)?"
     rf"(?:,? (?:{_DAY_NAME}|\d[\w./-]*|[a-z]{{3}}|next|this|of|week|month|tomorrow))+?"
 )
 VOTE_REQUEST = re.compile(
@@ -119,7 +120,12 @@ VOTE_REQUEST = re.compile(
     r"|(?: (?P<closing>(?:until|closing) [^:]{1,30}?))?"
     r"(?: ?:| -| (?:on|about):?|(?= (?:whether|should|shall) )) "
     rf"(?!{_ABOUT_DATES}|(?:it|this|that|[A-Z]-\d+)\W*$)"
-    r"(?:whether (?!to |or ))?(?P<proposal>.+))"
+    # Without "whether", alternatives would read like one proposal.
+    r"(?:whether (?!to |(?:.* )?or ))?(?P<proposal>.+))"
+)
+_PUT_TO_VOTE = re.compile(
+    r"(?i)(?:(?P<before>.+)[.,] (?:please )?put (?:it|this|that)"
+    r"|.*\bput (?!(?:it|this|that) to |.*\bput )(?P<object>.+)) to (?:a|the) vote\b"
 )
 _COMMENT_WORD = (
     r"(?<!the )\b(?:[ck]omm?ent|feedback|remar[kq]|note|opinion|observation|wording"
@@ -393,8 +399,8 @@ def _typed_details(
 
 def _free_text(intent: Intent, line: str) -> str:
     """Return the tagged text, or the quotation that it is part of."""
-    if intent.name == "/decision …" and (vote := VOTE_REQUEST.fullmatch(line)):
-        return ", ".join(filter(None, vote.group("proposal", "closing")))
+    if intent.name == "/decision …" and (proposal := _proposal(line)) is not None:
+        return proposal
     text = classifier.tag(line, intent.name, is_required=intent.needs_text)
     if intent.name in _SEARCHES and (question := _QUESTION.search(line)):
         text = classifier.tag(question[1], intent.name, is_required=False) or text
@@ -420,6 +426,14 @@ def _free_text(intent: Intent, line: str) -> str:
     if intent.name == "/meeting cancel":
         return _REQUEST_TO_CANCEL.sub("", text)
     return text
+
+
+def _proposal(line: str) -> str | None:
+    """Return what is to be voted on, or None if the tagger has to find it."""
+    if vote := VOTE_REQUEST.fullmatch(line):
+        return ", ".join(filter(None, vote.group("proposal", "closing")))
+    put = _PUT_TO_VOTE.match(line)
+    return (put["before"] or put["object"]) if put else None
 
 
 def _whole_topic(line: str, text: str) -> str:
@@ -579,17 +593,23 @@ def _poll(line: str, context: Context | None) -> str:
 
 def _decision_slots(line: str, text: str) -> Slots:
     """Tell a request for a written vote from a decision that has been taken."""
-    method = slots.keyword("method", line.replace(text or "\0", " "))
+    rest = line.replace(text or "\0", " ")
+    method = "" if _VOTES_AGAINST.search(line) else slots.keyword("method", rest)
+    closing_day = ""
     voting = "Start a written vote on" if text else "Start a written vote"
     if vote := VOTE_REQUEST.fullmatch(line):
         method = "written vote"
         if closing := vote["only_closing"]:
             method += f" {closing}"
             voting += f" ({closing})"
+    elif method and text:
+        text = _question(text, line) if " or " in text else text
+        if days := slots.find_dates(slots.in_english(rest)):
+            closing_day = f", until {days[-1][0].replace('end ', 'end of ')}"
     return {
         "deciding": voting if method else "Record the decision",
         "subject": text,
-        "text": f"{method} {text}",
+        "text": f"{method} {text}{closing_day}",
     }
 
 

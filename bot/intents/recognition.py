@@ -126,6 +126,16 @@ _FOR_ALL_CLUSTERS = re.compile(
     r"(?:every(?:one|body)|(?:all(?: the)?|every|each) clusters?|them all|all of them"
     r"|(?:for|mark|close|cancel|postpone|received|got) all)\b)"
 )
+_ADDRESS = re.compile(r"[\w.+'-]+@[\w-]+(?:\.[\w-]+)+")
+_NO_SLACK = re.compile(r"(?i)(?:\b(?:no|not|without)|n['\u2019]t) (?:\w+ )?slack\b")
+_AS_MEMBER = re.compile(
+    r"(?i)\b(?:as|add) (?:an? |the |their )?(?:new |full |cluster )?"
+    r"(?:member|representative)\b(?! (?:of|from) (?!(?:the|our) (?:group|sig)))"
+)
+_AS_GUEST = re.compile(r"(?i)\b(?:guest|external|speaker|expert)\b")
+_INVITEE = re.compile(r"\b(?i:add|invite)((?: [^\W\da-z][\w'-]*\b(?![@.]\w)){1,4})")
+# The question mark is all that tells "Brussels or Lyon?" from a proposal.
+_OPTIONS_TO_VOTE_ON = re.compile(r"(?i).*\bvote\b.* or .*\?$")
 _BARE_HANDOVER = re.compile(
     r"(?i)(?:\w+,? )?(?:t?here (?:you (?:go|are)|it is|they are)|attached|voil[aà])\W*"
 )
@@ -258,6 +268,7 @@ def recognise(
         name = "/sig pending practices"
         return Recognition(name, [_choice(name, "", catalogue, context)])
     recognition = _classify(line, catalogue, context)
+    recognition = _member_by_email(line, recognition, catalogue) or recognition
     if context and not REFERENCE.search(line):
         recognition = (
             _own_action(line, recognition, catalogue, context)
@@ -301,6 +312,27 @@ def _chased(line: str, titles: Mapping[str, str]) -> str:
     known = " ".join(titles.values()).lower()
     is_action = titles and all(word in known for word in _BALLOT.findall(line))
     return match[1] if match and is_action else ""
+
+
+def _member_by_email(
+    line: str, recognition: Recognition, catalogue: Catalogue
+) -> Recognition | None:
+    """Recognise a request to add someone without Slack as a member, not as a guest."""
+    command = recognition.choices[0].invocation.line if recognition.choices else ""
+    is_member = command == "/sig members invite" or (
+        command == "/meeting guests" and _AS_MEMBER.search(line)
+    )
+    if not is_member or _AS_GUEST.search(line) or "/sig" not in catalogue.commands:
+        return None
+    about = "invite-by-email"
+    if address := _ADDRESS.search(line):
+        name = _INVITEE.search(line)
+        about += f"{name[1] if name else ''} {address[0]}"
+    elif not _NO_SLACK.search(line):
+        return None
+    invocation = Invocation("/sig", about, asks_first=True)
+    choice = Choice(invocation, "Add a member who takes part by email")
+    return Recognition("/sig invite-by-email", [choice])
 
 
 def _promised_action(
@@ -351,10 +383,11 @@ def _own_action(
 def _named_action(
     line: str, recognition: Recognition, catalogue: Catalogue, context: Context
 ) -> Recognition | None:
-    """Recognise a request about an action that it names by its title."""
+    """Recognise a request that names an action by its title; list any that tie."""
     own = find_named(line, context.own_actions)
     finishable = own or find_named(line, context.managed_actions)
-    named = finishable or find_named(line, context.other_actions)
+    single = finishable or find_named(line, context.other_actions)
+    named = single or _one_of_several(line, context)
     if named is None:
         return None
     changes_meeting = recognition.intent in {"/meeting move", "/meeting cancel"}
@@ -373,8 +406,18 @@ def _named_action(
     is_doubtful = named.is_vague and recognition.is_sure and name != "/action done"
     if name not in _BY_TITLE or is_doubtful:
         return None
+    if single is None:
+        name = "/action list"
+        return Recognition(name, [_choice(name, "", catalogue, context)])
     request = named.ref if name == "/action done" else named.line
     return _with_title(name, _choice(name, request, catalogue, context), named)
+
+
+def _one_of_several(line: str, context: Context) -> NamedAction | None:
+    """Return the first of the actions that fit a request equally well."""
+    titles = {**context.managed_actions, **context.other_actions}
+    refs = sharing_most_words(line, titles)
+    return find_named(line, {refs[0]: titles[refs[0]]}) if refs[1:] else None
 
 
 def _for_all_copies(choice: Choice, context: Context) -> Choice:
@@ -672,8 +715,10 @@ def _choice(
     name: str, line: str, catalogue: Catalogue, context: Context | None
 ) -> Choice:
     # The last full stop of "6.1." is part of the date.
-    line = line.rstrip(" !?")
-    line = line if re.search(r"\b\d\d?\. ?\d\d?\.$", line) else line.rstrip(" .!?")
+    if not (name == "/decision …" and _OPTIONS_TO_VOTE_ON.match(line)):
+        line = line.rstrip(" !?")
+        is_date = re.search(r"\b\d\d?\. ?\d\d?\.$", line)
+        line = line if is_date else line.rstrip(" .!?")
     narrowed, slots = read_slots(catalogue.intents[name], line, context)
     intent = catalogue.intents[narrowed]
     command, _, arguments = fill(intent.line, slots).partition(" ")

@@ -222,9 +222,10 @@ yes: who whom contact* kontakt* person* people (some|any)(one|body) reach e?mail
 yes : manager represent* ansprech* wer qui quien chi kto
 """),
     "method": _table("""
-: decided agreed voted adopted approved rejected result
-written vote: written_(vote|procedure) vote_(by|in|per)_(writing|e?-?mail) to_the_vote
-written vote : (open|start|launch)_a_vote
+: decided agreed voted adopted approved rejected result outcome passed carried unanim*
+ : (was|had|held|took|after|without)_(an?_|the_)?vot* vot(e|ing)_(was|went|ended)
+  : (no|one)_vot* (record|log|note|minute)_(a_vote|the_vote|(the_decision_)?that)
+written vote: written_procedure vote voting ballot
 """),
     "earlier": _table("""
 earlier: earlier before forward sooner fruher vorzieh* vorverleg* plus_tot avance*

@@ -361,3 +361,29 @@ def test_pause_that_starts_later_is_offered_from_today(group):
     assert not group.bot.values(paused)
     assert "15 August" in member.press("Pause from today").last.reply
     assert group.bot.values(paused)
+
+
+def test_vote_between_two_places_is_refused_in_the_form(group):
+    chair = group.chair.say(
+        "Please let the members vote on whether we launch in Brussels or in Lyon, "
+        "voting closes on 1 December"
+    ).press("Yes")
+    values = read_values(chair.client.view)
+    assert (values["kind"], values["ends_on"]) == ("written_procedure", "2026-12-01")
+
+    chair.do("submits", chair.client.submit)
+
+    assert "for or against" in chair.client.view_errors["text"]
+    assert "Brussels or in Lyon" in read_values(chair.client.view)["text"]
+    assert not group.bot.values("SELECT id FROM decision")
+
+
+def test_request_to_add_a_member_without_slack_fills_in_their_form(group):
+    chair = group.chair.say(
+        "Please add Henrik Fiktiv from Nordic Care Cluster as a member, he has no "
+        "Slack, only email <mailto:henrik@example.org|henrik@example.org>"
+    ).press("Yes")
+
+    values = read_values(chair.client.view)
+    assert (values["name"], values["email"]) == ("Henrik Fiktiv", "henrik@example.org")
+    assert "cluster" in values

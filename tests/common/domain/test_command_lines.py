@@ -133,6 +133,29 @@ def test_cancelling_an_action_by_its_title_leaves_the_meeting(typed, expected):
 
 
 @pytest.mark.parametrize(
+    ("typed", "expected"),
+    [
+        (
+            "The survey analysis action is in there twice, please remove the duplicate",
+            "/action list",
+        ),
+        ("cancel the survey analysis action", "/action list"),
+        ("postpone the survey analysis to 5 May", "/action list"),
+        ("cancel the meeting about the survey analysis", "/meeting cancel M-1"),
+        ("show the surveys", "/sig ask list"),
+    ],
+)
+def test_request_that_fits_several_actions_lists_them(typed, expected):
+    titles = {"A-5": "Do the survey analysis", "A-6": "Survey analysis"}
+    context = replace(CONTEXT, own_actions={}, managed_actions=titles)
+
+    recognition = read_sentence(typed, context)
+
+    assert recognition.is_sure
+    assert recognition.choices[0].invocation.line.startswith(expected)
+
+
+@pytest.mark.parametrize(
     "typed", ["can we vote until Friday?", "start a vote until Friday on dates"]
 )
 def test_closing_day_alone_does_not_make_a_request_for_a_vote(typed):
