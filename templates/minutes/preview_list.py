@@ -48,6 +48,7 @@ def pages_of(view: NotesPreview, other_text: int) -> list[range]:
     length += boxes * (_LENGTH_OF_CHECKBOX + _MAX_TITLE)
     length += len(draft.unmentioned) * _LENGTH_OF_REVIEW
     length += _LENGTH_OF_QUESTION if view.following else 0
+    length += len(view.skipped) * _LENGTH_OF_REVIEW
     controls = rows + boxes
     starts = [0]
     for index, item in enumerate(draft.items):

@@ -85,19 +85,19 @@ def next_meeting(view: NotesPreview) -> Iterator[Content]:
 
 
 def skipped_meeting(view: NotesPreview) -> Iterator[Content]:
-    """Offer to cancel a later meeting that the notes call off."""
-    meeting = view.skipped
-    if meeting is None or view.is_locked or not view.may_schedule:
+    """Offer to cancel the meetings after the next one that the notes call off."""
+    if view.following is None or view.is_locked or not view.may_schedule:
         return
-    yield section(
-        _still_scheduled(meeting),
-        button(f"Cancel {meeting.ref}", CANCEL_NEXT, item_ref(view, meeting.number)),
-    )
+    for meeting in view.skipped:
+        if meeting.number != view.following.number:
+            ref = item_ref(view, meeting.number)
+            cancel = button(f"Cancel {meeting.ref}", CANCEL_NEXT, ref)
+            yield section(_still_scheduled(meeting), cancel)
 
 
 def skipped_after_saving(result: ImportedNotes) -> Iterator[Content]:
-    """Repeat that offer if the notes were saved without it being taken up."""
-    if meeting := result.skipped:
+    """Offer to cancel the meetings that saved notes call off."""
+    for meeting in result.skipped:
         command = f"/meeting cancel {meeting.ref}"
         cancel = open_button(f"Cancel {meeting.ref}", command, result.sig_id)
         yield section(_still_scheduled(meeting), cancel)

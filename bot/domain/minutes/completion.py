@@ -68,6 +68,11 @@ _FINDINGS = re.compile(
 _ENQUIRY = "^(?:contact|ask|call|talk|speak|approach)"
 _REPLY = re.compile(r", they (?:are|were|like|said|want|have) [^.]+")
 _IS_LIVE = re.compile(r"\b(?:is|are) (?:now )?(online|live|ready)\b")
+# The writer's own verdict, in a clause of its own or directly before a remark.
+_VERDICT = re.compile(
+    rf"(?i)(?<=[.,:] )(?:{_FINISHED}|closed)\W*$|(?<!well) {_FINISHED}(?= [(-])"
+    r"|\b(?:can be|is|we) tick(?:ed)? (?:it )?off\b"
+)
 _GOES_ON = f"{signals.CHANGE}|still|yet"
 _WORD = re.compile(r"\w+")
 
@@ -157,6 +162,9 @@ def _extent_of(report: str, task: str, *, is_listed: bool) -> Progress:
     is_named = bool(stems(report) & main_stems(task))
     is_plain = has_result and is_named and not signals.is_doubtful(report)
     if is_listed and is_plain and not _has_steps(task):
+        return Progress.DONE
+    rest, verdicts = _VERDICT.subn("", report)
+    if is_named and verdicts and not signals.is_doubtful(rest):
         return Progress.DONE
     is_only_talk = not mentions(_OUTCOME, _TALK.sub("", status))
     return Progress.UNCLEAR if is_only_talk else Progress.PROBABLY_DONE

@@ -563,7 +563,7 @@ class NotesPreview:
     that the text of the minutes was edited after the last notes, and
     ``has_withdrawn_edits`` that withdrawn minutes had been. Posted minutes go to
     ``email_members``; ``email_guests``, by key, can be ticked. ``following`` is the
-    meeting that the minutes will announce, and ``skipped`` a later one that the notes
+    meeting that the minutes will announce, and ``skipped`` are those that the notes
     call off.
     """
 
@@ -585,7 +585,7 @@ class NotesPreview:
     email_members: tuple[Person, ...] = ()
     email_guests: Mapping[str, Person] = field(default_factory=dict)
     following: Meeting | None = None
-    skipped: Meeting | None = None
+    skipped: tuple[Meeting, ...] = ()
     guests: Mapping[str, str] = field(default_factory=dict)
     skips_meeting: bool = False
     may_schedule: bool = False
@@ -603,7 +603,7 @@ class ImportedNotes:
 
     ``is_posted`` means that the minutes were circulated, and ``is_held_back`` that they
     differ from their records. ``replaced_edits`` counts the edits that resent notes
-    have not taken over. ``skipped`` is a meeting that the notes call off.
+    have not taken over. ``skipped`` are the meetings that the notes call off.
     """
 
     sig_id: int
@@ -622,7 +622,7 @@ class ImportedNotes:
     unanswered: int = 0
     open_items: tuple[NotesItem, ...] = ()
     open_rows: tuple[UnclearRow, ...] = ()
-    skipped: Meeting | None = None
+    skipped: tuple[Meeting, ...] = ()
     approvals: tuple[Approval, ...] = ()
 
 

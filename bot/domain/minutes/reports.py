@@ -36,6 +36,7 @@ _MAX_LINES = 300
 _MAX_SENTENCES = 4
 _FEW_WORDS = 3
 _PRONOUN = "it|him|her|myself"
+_REFERS_BACK = "it|them|this|rest|but|however|only|except"
 # Points of evidence. Any other word, the owner and a place in a review give one each.
 _MAIN_WORD = 2
 _CHANGE = 2
@@ -116,6 +117,7 @@ def find_reports(
     starts = [passage[0] for _, passage in found]
     for action, (first, *rest) in found:
         own = [first, *takewhile(lambda each: each not in starts, rest)]
+        own = _without_next_topic(own, action)
         words = " ".join(each.text for each in own)
         read = tuple(item for each in own for item in each.items)
         progress = progress_of(words, action.outcome.text, is_listed=bool(read))
@@ -126,6 +128,21 @@ def find_reports(
         if is_shared or is_weak or starts.count(first) > 1:
             progress = Progress.UNCLEAR
         yield Report(action=action, text=words, progress=progress, items=read)
+
+
+def _without_next_topic(passage: _Passage, action: NotesItem) -> list[_Sentence]:
+    """End the report of a finished action where it turns to another member's work."""
+    first, *rest = passage
+    task = action.outcome.text
+    if not rest or progress_of(first.text, task, is_listed=False) is not Progress.DONE:
+        return [*passage]
+    involved = {"", *first.people, *action.outcome.owners}
+
+    def is_related(later: _Sentence) -> bool:
+        has_link = later.words & stems(task) or mentions(_REFERS_BACK, later.text)
+        return later.people <= involved or bool(has_link)
+
+    return [first, *takewhile(is_related, rest)]
 
 
 def is_report(item: NotesItem) -> bool:

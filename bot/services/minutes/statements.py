@@ -33,6 +33,7 @@ from bot.domain.minutes.history import (
 from bot.domain.minutes.lists import read_entries
 from bot.domain.minutes.models import ActionRow
 from bot.domain.minutes.notes.actions import read_due
+from bot.domain.minutes.notes.prose import find_skipped_months
 from bot.domain.minutes.notes.vocabulary import NEXT_MEETING, mentions
 from bot.services import decisions
 from bot.services.actions import common as action_common
@@ -306,7 +307,20 @@ def with_action_table(work: UnitOfWork, record: MinutesSource) -> MinutesSource:
         rows = _with_earlier_details(work, rows, history, meetings)
     planned = (each.next_meeting for each in imports_in_force(record.versions))
     next_day = next(filter(None, planned), None) or planned_after(work, meeting)
+    next_day = next_day and _unless_skipped(next_day, record, meetings)
     return replace(record, action_table=tuple(rows), next_meeting=next_day)
+
+
+def _unless_skipped(
+    day: date, record: MinutesSource, meetings: Sequence[Meeting]
+) -> date | None:
+    """Return the next meeting's day, or a later one's if the minutes call it off."""
+    skipped = find_skipped_months(record.newest.body if record.newest else "")
+    if f"{day:%B}" not in skipped:
+        return day
+    days = (each.starts_local.date() for each in meetings if not each.is_cancelled)
+    later = (each for each in days if each > day and f"{each:%B}" not in skipped)
+    return min(later, default=None)
 
 
 def _with_earlier_details(

@@ -594,10 +594,53 @@ def test_attendees_are_read_in_informal_words(group):
         "was there: Anna, Piet": 2,
         "Summary of today's meeting (Anna, Zora, Piet; Jo was away).": 2,
         "Summary of the call (Anna).": 0,
+        "att: Anna, Piet": 2,
+        "It was a short call. Anna and Piet joined me; Jo could not make it.": 2,
     }
     for text, clusters in cases.items():
         attendance = group.preview(2, f"{text}\nDecision: Buy a van").draft.attendance
         assert len(attendance.present) == clusters, text
+
+
+def test_report_with_its_own_verdict_is_ticked(group):
+    cases = {
+        "tender collection done (Anna) - mostly about price": True,
+        "Tenders: Anna reached the hospitals, they are in the folder. Done.": True,
+        "Anna presented the tenders, so that one can be ticked off.": True,
+        "Anna presented the tenders, but that one can't be ticked off.": False,
+        "Anna presented the tenders. If Piet agrees, it can be ticked off.": False,
+        "Anna presented the tenders, well done.": False,
+        "Tenders half done (Anna)": False,
+        "Tenders probably done (Anna)": False,
+    }
+    for text, is_done in cases.items():
+        draft = group.preview(2, text).draft
+
+        ticked = [item.numbers for item in draft.to_review if item.selected]
+        assert ticked == [(2,)] * is_done, text
+
+
+def test_another_members_delay_is_no_part_of_a_finished_report(group):
+    accepted(
+        group,
+        "The registration page is finished. "
+        "Anna did not yet finish the poster, she needs until 30 April.",
+    )
+
+    page = group.actions()[3]
+    assert (page.status, page.due_on) == ("done", date(2027, 2, 1))
+
+
+def test_action_point_needs_no_colon(group):
+    cases = {
+        "AP Anna - draft the poster by 31 Aug": ["Draft the poster"],
+        "AI Piet to order lunch": ["Order lunch"],
+        "AI Act to enter into force": [],
+    }
+    for text, titles in cases.items():
+        items = group.preview(2, text).draft.items
+
+        assert [item.text for item in items if item.selected and item.owners] == titles
 
 
 def test_handover_is_no_new_task(group):

@@ -332,10 +332,21 @@ def test_later_meeting_that_the_notes_skip_can_be_cancelled(group):
         assert ("Cancel M-4" in preview) == is_offered, text
 
 
-def test_confirmation_names_a_skipped_meeting_that_is_still_scheduled(group):
-    result = group.confirm(group.preview(2, f"{NOTES}No meeting in April."))
+def test_confirmation_names_the_skipped_meetings_that_are_still_scheduled(group):
+    result = group.confirm(group.preview(2, f"{NOTES}No meeting in March or April."))
 
-    assert "/meeting cancel M-4" in str([b.to_dict() for b in saved(result).blocks])
+    confirmation = str([block.to_dict() for block in saved(result).blocks])
+    assert "/meeting cancel M-3" in confirmation
+    assert "/meeting cancel M-4" in confirmation
+
+
+@pytest.mark.parametrize(
+    ("months", "announced"), [("March", ["12 April 2027."]), ("March or April", [])]
+)
+def test_minutes_do_not_announce_a_meeting_that_they_call_off(group, months, announced):
+    group.save(2, f"{NOTES}No meeting in {months}.")
+
+    assert group.printed(2).split("The next meeting is on ")[1:] == announced
 
 
 def test_notes_without_an_agenda_are_not_other_business(group):

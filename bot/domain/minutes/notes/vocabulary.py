@@ -83,7 +83,7 @@ SUMMARY = _any("""(?:^|meeting |executive |action )(?:summary|overview), recap,
 REVIEW = _any("matters arising.*, offene punkte")
 PRESENT = _any("""attendees?, attendance, attending, attended, in attendance, roll call,
     participants?, participating, who'?s here, ^(?:was |were )?there$, presente?s?,
-    presences?, anwesenheit,
+    ^att$, presences?, anwesenheit,
     anwesend(?:e|en)?, teilnehmer(?:innen|liste)?, teilnehmende, aanwezig(?:en)?,
     deelnemers, asistentes, asisten, asistencia, participantes, guests?, observers,
     invitee?s?, gaste?, gasten, invitados, visitors, presentie(?:lijst)?, sederunt,
@@ -153,8 +153,8 @@ PRESENT_WERE = _any("""(?:[a-z]+ ){0,2}(?:present|attending|in attendance)
     anwesend sind, aanwezig zijn,
     the following (?:[a-z]+ ){0,4}(?:were present|attended)[^:.]{0,60}(?=:)""")
 WERE_PRESENT = _any("""(?:were|was) (?:present|there|in attendance),
-    (?:attended|took part|joined)(?:(?: in)? the (?:meeting|call))?, etaient presente?s,
-    waren (?:anwesend|dabei|aanwezig), nahmen teil, asistieron""")
+    (?:attended|took part|joined)(?:(?: in)? the (?:meeting|call))?, joined (?:me|us),
+    etaient presente?s, waren (?:anwesend|dabei|aanwezig), nahmen teil, asistieron""")
 ABSENT_WERE = _any("""apologies(?: for absence)?(?: were| ha(?:d|ve) been)?
     (?:(?:received|accepted|noted|given|and) ){0,3}from,
     (?:absent|excused) (?:were|was), etai(?:en)?t excusee?s?, entschuldigt

@@ -145,9 +145,9 @@ def _result(
         unanswered=sum(item.is_asked for item in draft.items) + len(rows),
         open_items=tuple(item for item in draft.items if item.is_asked),
         open_rows=tuple(rows),
-        skipped=drafts.skipped_meeting(work, draft, record.meeting)
+        skipped=drafts.skipped_meetings(work, draft, record.meeting)
         if work.may(Permission.SCHEDULE_MEETINGS)
-        else None,
+        else (),
         replaced_edits=len(draft.correction.lost) if draft.correction else 0,
         approvals=(*decided, *_overlooked(draft)),
         **saved.counts,

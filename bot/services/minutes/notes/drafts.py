@@ -57,6 +57,7 @@ _GONE = ErrorMessage(
     "more than 100 days old. Use /meeting minutes to see the minutes.",
     next_step="/meeting minutes",
 )
+_MAX_SKIPPED = 3
 _ELEVEN_MONTHS = timedelta(days=330)
 _FORWARD_LIFETIME = timedelta(days=14)
 
@@ -427,7 +428,7 @@ def preview_of(work: UnitOfWork, draft: NotesDraft) -> NotesPreview:
         meetings=past,
         next_meeting=statements.next_meeting(work, meeting),
         following=following,
-        skipped=skipped_meeting(work, draft, meeting),
+        skipped=skipped_meetings(work, draft, meeting),
         guests=possible_guests(work, meeting) if meeting else {},
         skips_meeting=_skips_meeting(work, meeting, following),
         may_schedule=isinstance(work, UserUnitOfWork)
@@ -533,22 +534,22 @@ def _save_and_preview(work: UserUnitOfWork, draft: NotesDraft) -> NotesPreview:
     return preview_of(work, draft)
 
 
-def skipped_meeting(
+def skipped_meetings(
     work: UnitOfWork, draft: NotesDraft, held: Meeting | None
-) -> Meeting | None:
-    """Return the meeting that "No meeting in August" means, unless it is the next."""
+) -> tuple[Meeting, ...]:
+    """Return the first scheduled meetings that "No meeting in August" is about."""
     months = find_skipped_months(draft.text)
     following = statements.following(work, held or draft.held_on) if months else None
     if following is None:
-        return None
+        return ()
     later = (
         each
         for each in meeting_rows.all_meetings(work.session, work.sig.id)
         if each.status is not MeetingStatus.CANCELLED
-        if following.starts_at < each.starts_at < following.starts_at + _ELEVEN_MONTHS
+        if following.starts_at <= each.starts_at < following.starts_at + _ELEVEN_MONTHS
         if f"{each.starts_local:%B}" in months
     )
-    return min(later, key=lambda each: each.starts_at, default=None)
+    return tuple(sorted(later, key=lambda each: each.starts_at)[:_MAX_SKIPPED])
 
 
 def _skips_meeting(

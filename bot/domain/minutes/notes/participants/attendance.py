@@ -39,18 +39,19 @@ _GROUP = re.compile(r"([^:,()]{2,50}): ([^(].*)")
 _CLAUSE = re.compile(r"(?: [a-z]+){5}(?![^()]{0,150}\))")
 _UNMARKED = frozenset({"", "-", "N", "A", "No"})
 _WITH_ADDRESS = re.compile(r"^([A-ZÀ-Þ-]{2,}), ([\w-]+), \d.*")
+_SEVERAL = "(?=.* (?:and|und|et|en|y) |[^,]*,[^,]*,)"
 _SENTENCES = (
     (NotesSection.PRESENT, rf"(?:.{{0,80}}[,;] )?{vocabulary.PRESENT_WERE}:? (.+)"),
     (
         NotesSection.PRESENT,
-        rf"(?=.* (?:and|und|et|en|y) |[^,]*,[^,]*,)(.+?) {vocabulary.WERE_PRESENT}\.?",
+        rf"{_SEVERAL}(.+?) {vocabulary.WERE_PRESENT}(?:\.?|; .+)",
     ),
     (NotesSection.PRESENT, r".{0,120}? with (.+) (?:present|in attendance)\.?"),
     (NotesSection.PRESENT, r".{0,80} (?:meeting|call) \(((?:[^,;()]+, ){2,}[^;()]+).*"),
     (NotesSection.PRESENT, r"(.+?),? (?:(?:was )?in|took) the chair\.?"),
     (NotesSection.PRESENT, r"(.+?) joined (?:the meeting )?(?:at|for) item \d+\.?"),
     (NotesSection.ABSENT, rf"{vocabulary.ABSENT_WERE}:? (.+)"),
-    (NotesSection.ABSENT, rf"(.+?) {vocabulary.WERE_ABSENT}\.?"),
+    (NotesSection.ABSENT, rf"(?:.+; )?(.+?) {vocabulary.WERE_ABSENT}\.?"),
 )
 Attendees = tuple[Attendee, ...]
 
