@@ -71,7 +71,8 @@ def without_reports(
     work: UserUnitOfWork, draft: NotesDraft, meeting: Meeting | None, names: SlackNames
 ) -> NotesDraft:
     """Return resent notes without the items that only report on earlier actions."""
-    if draft.is_template:
+    has_new_actions = any(not (i.is_decision or i.numbers) for i in draft.items)
+    if draft.is_template or not has_new_actions:
         return draft
     history = statements.load_history(
         work, meeting, draft.held_on, actions=_open_numbers(work)
