@@ -34,15 +34,15 @@ _SUPERSEDES_HINT = "The number of an earlier decision, such as D-5."
 _DISSENT_HINT = "Anything that those who disagree want on record, in their own words."
 _NO_TEXT = "Enter the decision as a full sentence."
 _ONE_OPTION = (
-    "Clusters can only vote for or against. Name one option, as a statement. To let "
-    "them choose between options, send a survey with choices: /sig ask."
+    "Clusters can only vote for or against. Write one proposal, ending in a full stop. "
+    "To let them choose, send a survey with choices: /sig ask."
 )
 
 # "Vote counting is secret" is a decision's text, so a capital needs "on" or a colon.
 _CLOSES = (
     r"(?:(?:(?:the )?vot(?:e|ing) |it )?closes|(?:the )?vot(?:e|ing) ends"
     r"|(?:the )?(?:closing(?: date| day)?|deadline)(?: is)?|(?:open )?until"
-    r"|(?:answers|replies|votes) (?:by|until)"
+    r"|(?:answers|replies|votes) (?:by|until)|close (?:it|the vote|voting)"
     r"|(?<=\? )(?:by|ends))"
 )
 _CLOSING_DAY = re.compile(rf"(?i)(?:[?,] | \(|^vote ){_CLOSES}\b")
@@ -74,6 +74,8 @@ _EITHER_OR = re.compile(
     rf"(?i){_OR}[^.!?\n]*\?"
     rf"|^(?:whether|which|(?:should|shall|do) we)\b[^.!?]*{_OR}[^,.]*\.?$"
 )
+# Without these, "Ghent or Porto" is a list of options.
+_STATEMENT = re.compile(r"\.$|\?|\b(?:may|must|shall|will|can|is|are|that)\b")
 _YES_OR_NO = re.compile(
     r"(?i)\bor (?:not?|against|reject) ?(?:[?.)]|$)|\bwhether or not\b"
 )
@@ -272,6 +274,12 @@ def parse_superseded(text: str) -> int | None:
     raise InvalidInputError({"supersedes": message})
 
 
+def _is_choice(text: str) -> bool:
+    """Whether a text offers alternatives, so that nobody can be for or against it."""
+    is_list = re.search(_OR, text) and not _STATEMENT.search(text)
+    return bool(is_list or _EITHER_OR.search(text)) and not _YES_OR_NO.search(text)
+
+
 def validate_proposal(
     proposal: DecisionProposal, *, now: datetime, zone: str
 ) -> DecisionProposal:
@@ -282,8 +290,7 @@ def validate_proposal(
     """
     form = FormReader({"text": proposal.text, "dissent": proposal.dissent})
     text, dissent = _parse_texts(form)
-    is_choice = _EITHER_OR.search(text) and not _YES_OR_NO.search(text)
-    if is_choice and proposal.kind in BALLOTED:
+    if proposal.kind in BALLOTED and _is_choice(text):
         form.add_error("text", _ONE_OPTION)
     last = proposal.ends_on
     today = now.astimezone(ZoneInfo(zone)).date()

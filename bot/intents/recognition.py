@@ -132,6 +132,7 @@ _AS_MEMBER = re.compile(
     r"(?i)\b(?:as|add) (?:an? |the |their )?(?:new |full |cluster )?"
     r"(?:member|representative)\b(?! (?:of|from) (?!(?:the|our) (?:group|sig)))"
 )
+_TO_THE_GROUP = re.compile(r"(?i)\b(?:in)?to (?:the|our) (?:group|sig)\b(?!['\u2019])")
 _AS_GUEST = re.compile(r"(?i)\b(?:guest|external|speaker|expert)\b")
 _INVITEE = re.compile(r"\b(?i:add|invite)((?: [^\W\da-z][\w'-]*\b(?![@.]\w)){1,4})")
 # The question mark is all that tells "Brussels or Lyon?" from a proposal.
@@ -319,8 +320,9 @@ def _member_by_email(
 ) -> Recognition | None:
     """Recognise a request to add someone without Slack as a member, not as a guest."""
     command = recognition.choices[0].invocation.line if recognition.choices else ""
+    is_joining = _AS_MEMBER.search(line) or _TO_THE_GROUP.search(line)
     is_member = command == "/sig members invite" or (
-        command == "/meeting guests" and _AS_MEMBER.search(line)
+        command == "/meeting guests" and is_joining
     )
     if not is_member or _AS_GUEST.search(line) or "/sig" not in catalogue.commands:
         return None

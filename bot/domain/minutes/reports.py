@@ -151,6 +151,8 @@ def is_report(item: NotesItem) -> bool:
     if not item.is_review:
         is_fact = item.is_done or mentions(rf"(?<= ){_FINITE_VERB}", item.text)
         return is_fact and not (is_instruction or gives_work(item.text))
+    if item.choices and (item.is_done or item.is_open):
+        return True
     if is_instruction:
         has_topic = not item.owners and re.search(": | - ", item.text)
         is_task = not (has_topic or _HAS_SUBJECT.match(item.text))

@@ -280,6 +280,8 @@ def test_command_that_calls_for_a_vote_is_a_written_vote(opening):
     "text",
     [
         "launch in Brussels or Lyon?",
+        "summer workshop in Ghent or in Porto",
+        "Ghent or Porto for the workshop in May",
         "Brussels, Lyon or Paris? Please vote soon.",
         "whether we hold the launch in Brussels or in Lyon",
         "Should we launch in Brussels or in Norway",
@@ -298,6 +300,7 @@ def test_vote_between_options_is_refused(text, kind):
     "text",
     [
         "Members may pay by card or transfer",
+        "Members pay by card or transfer.",
         "Members may pay by card or transfer. Do you agree?",
         "Members may pay by card or transfer, yes or no?",
         "Do we launch in Brussels or not?",
@@ -311,3 +314,11 @@ def test_vote_for_or_against_may_contain_or(text):
     proposal = make_proposal(text=text, kind=DecisionKind.VOTE)
 
     assert decision_rules.validate_proposal(proposal, now=NOW, zone="UTC") == proposal
+
+
+def test_instruction_to_close_a_vote_is_its_closing_day():
+    text = "Shorter calls? close it on Friday"
+
+    split = decision_rules.split_closing_day(text, today=date(2027, 1, 4))
+
+    assert split == ("Shorter calls?", date(2027, 1, 8))

@@ -620,6 +620,13 @@ def test_report_with_its_own_verdict_is_ticked(group):
         assert ticked == [(2,)] * is_done, text
 
 
+def test_status_beside_a_short_name_for_an_action_needs_no_question(group):
+    draft = group.preview(2, f"{REVIEW}Piet registration page - done").draft
+
+    assert not draft.items
+    assert [item.numbers for item in draft.to_review if item.selected] == [(4,)]
+
+
 def test_another_members_delay_is_no_part_of_a_finished_report(group):
     accepted(
         group,
