@@ -36,7 +36,8 @@ _MAX_LINES = 300
 _MAX_SENTENCES = 4
 _FEW_WORDS = 3
 _PRONOUN = "it|him|her|myself"
-_REFERS_BACK = "it|them|this|rest|but|however|only|except"
+# With one of these, a sentence may add a reservation to the one before it.
+_QUALIFIES = "it|them|this|rest|but|however|only|except"
 # Points of evidence. Any other word, the owner and a place in a review give one each.
 _MAIN_WORD = 2
 _CHANGE = 2
@@ -136,10 +137,11 @@ def _without_next_topic(passage: _Passage, action: NotesItem) -> list[_Sentence]
     task = action.outcome.text
     if not rest or progress_of(first.text, task, is_listed=False) is not Progress.DONE:
         return [*passage]
+    # The empty key stands for a capitalised word that names no member.
     involved = {"", *first.people, *action.outcome.owners}
 
     def is_related(later: _Sentence) -> bool:
-        has_link = later.words & stems(task) or mentions(_REFERS_BACK, later.text)
+        has_link = later.words & stems(task) or mentions(_QUALIFIES, later.text)
         return later.people <= involved or bool(has_link)
 
     return [first, *takewhile(is_related, rest)]

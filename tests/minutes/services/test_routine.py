@@ -349,6 +349,12 @@ def test_minutes_do_not_announce_a_meeting_that_they_call_off(group, months, ann
     assert group.printed(2).split("The next meeting is on ")[1:] == announced
 
 
+def test_lack_of_something_else_calls_off_no_meeting(group):
+    group.save(2, f"{NOTES}We move the meeting online, as there is no room in March.")
+
+    assert "The next meeting is on 12 March 2027." in group.printed(2)
+
+
 def test_notes_without_an_agenda_are_not_other_business(group):
     stored.delete(group.database, "agenda_item")
     group.save(2, after(filled_in(group), "Notes", "We compared the halls."))

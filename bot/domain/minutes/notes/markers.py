@@ -224,7 +224,7 @@ def _marks_without_colon(
         return is_capitals or (is_opening and body.startswith(("that ", "to ")))
     name = re.split(r"[)\]]", body)[0]
     if match["short"] or word.endswith("s"):
-        is_task = match["short"] and not match.start() and _is_own_task(body, reader)
+        is_task = match["short"] and not match.start() and _is_assigned(body, reader)
         return bool(is_task or (match["open"] and reader.people.is_person(name)))
     if is_capitals and (body[:1].isupper() or starts_with_verb(body)):
         return True
@@ -236,7 +236,7 @@ def _marks_without_colon(
     return bool(is_bracketed_name or reader.read(body).owners)
 
 
-def _is_own_task(text: str, reader: ActionReader) -> bool:
+def _is_assigned(text: str, reader: ActionReader) -> bool:
     """Whether a text is a known name and an instruction: "Anna - draft it"."""
     owners, task = reader.people.leading(text)
     return bool(owners) and reader.people.is_known(owners[0]) and starts_with_verb(task)

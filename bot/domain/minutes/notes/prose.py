@@ -54,13 +54,14 @@ NEXT_DATE = (
 )
 _ABOUT_THE_GROUP = f"^(?:the )?(?:group|team|we)|{NEXT_DATE}"
 _RESCHEDULED = r"(?:mov|cancel|postpon|skip|resched)\w*"
+_NO_MEETING = "no (?:meeting|mtg|call)s?"
 _MEETING_CHANGE = (
-    rf"no (?:meeting|mtg|call)s?|(?:meeting|mtg)\b.{{,30}} {_RESCHEDULED}"
+    rf"{_NO_MEETING}|(?:meeting|mtg)\b.{{,30}} {_RESCHEDULED}"
     rf"|{_RESCHEDULED} (?:(?!to )\S+ ){{,3}}(?:meeting|mtg)"
 )
 _MONTH = f"(?:{'|'.join(month_name[1:])})"
 _NO_MEETING_IN = re.compile(
-    rf"(?i)\bno \w+ in {_MONTH}(?:(?:, {_MONTH})*(?: and | or |/){_MONTH})?\b"
+    rf"(?i)\b{_NO_MEETING} in {_MONTH}(?:(?:, {_MONTH})*(?: and | or |/){_MONTH})?\b"
 )
 _AGREED_TO = r"(?:[^:.]{1,80}: )?(?:agreed|decided) (?:not )?to \w+ \S"
 _SPEAKER = re.compile(
