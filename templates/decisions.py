@@ -23,10 +23,12 @@ from bot.domain.group.models import Sig
 from bot.domain.meetings import Decision, DecisionStatus, Meeting
 from bot.domain.meetings.decisions import (
     STATES,
+    WITHDRAWN,
     DecisionKind,
     RecordedDecision,
     VoteChoice,
     method_label,
+    state_label,
     votes_line,
 )
 from templates.common import buttons, fields, forms, pagination, requirements
@@ -245,7 +247,7 @@ def voted(result: VoteResult) -> Post:
 def recorded(recorded_decision: RecordedDecision) -> Post:
     """Confirm a new decision and explain what happens next."""
     decision = recorded_decision.decision
-    text = f"Recorded as {decision.ref} ({STATES[decision.status]})."
+    text = f"Recorded as {decision.ref} ({state_label(decision)})."
     if recorded_decision.is_open:
         text = f"Recorded as {decision.ref}. Clusters can now vote in the channel"
         text += (
@@ -381,10 +383,10 @@ def _state(recorded: RecordedDecision) -> str:
     # A consensus only leaves its meeting when it is withdrawn from the minutes.
     is_detached = decision.kind == DecisionKind.CONSENSUS and recorded.meeting is None
     if is_detached and decision.status is DecisionStatus.REJECTED:
-        return "withdrawn"
+        return WITHDRAWN
     if recorded.superseded_by:  # an imported decision may still be stored as adopted
         return STATES[DecisionStatus.SUPERSEDED]
-    return STATES[decision.status]
+    return state_label(decision)
 
 
 _NO_ITEM = "none"

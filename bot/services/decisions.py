@@ -35,6 +35,7 @@ from bot.domain.meetings.decisions import (
     DecisionKind,
     RecordedDecision,
     VoteChoice,
+    is_withdrawn_vote,
 )
 from bot.services.group.members.notifications import tell_replaced
 from bot.services.group.unit_of_work import (
@@ -510,6 +511,10 @@ def _cast(
 
 
 def _require_open(work: UnitOfWork, decision: RecordedDecision) -> RecordedDecision:
+    if is_withdrawn_vote(decision.decision):
+        raise InvalidTransitionError(
+            f"{decision.ref} has been withdrawn, so there's nothing to vote on."
+        )
     if not decision.is_open or decision.is_over(work.now):
         raise InvalidTransitionError(
             f"Voting on {decision.ref} has closed. To see the result, use /decision "

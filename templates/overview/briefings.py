@@ -7,7 +7,7 @@ from slack_sdk.models.blocks import Block, ButtonElement
 
 from bot.domain.group.models import Person, Sig
 from bot.domain.meetings import Meeting
-from bot.domain.meetings.decisions import RecordedDecision
+from bot.domain.meetings.decisions import IN_FORCE, RecordedDecision, state_label
 from bot.domain.overview.home import Home
 from bot.domain.practices import Practice
 from templates.common import buttons
@@ -68,7 +68,7 @@ def recap(
         ],
         ("decisions", "/decision list"): [
             (
-                f"Decision {_title(record.ref, record.decision.text)}",
+                _decision_text(record),
                 "View",
                 f"/decision show {record.ref}",
             )
@@ -133,6 +133,13 @@ def no_meeting(sig: Sig, *, may_schedule: bool) -> Post:
         return paragraph(text, _button(sig, "Schedule a meeting", "/meeting schedule"))
     past = _button(sig, "Past meetings", "/meeting list past")
     return paragraph(f"{text} The chair can schedule one.", past)
+
+
+def _decision_text(record: RecordedDecision) -> str:
+    title = _title(record.ref, record.decision.text)
+    if record.decision.status in IN_FORCE:
+        return f"Decision {title}"
+    return f"Proposal {title} ({state_label(record.decision)})"
 
 
 def later_pause(sig: Sig, start: date, end: date | None) -> Post:

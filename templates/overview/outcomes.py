@@ -8,7 +8,7 @@ from bot.domain.actions import ActionView
 from bot.domain.group.members import ClusterClaim
 from bot.domain.group.models import Sig
 from bot.domain.meetings import Decision, Meeting, MeetingStatus, MinutesStatus, Rsvp
-from bot.domain.meetings.decisions import STATES
+from bot.domain.meetings.decisions import state_label
 from bot.domain.polls import Poll
 from bot.domain.practices import Practice
 from bot.domain.recommendations.rounds import RecommendationView
@@ -49,7 +49,7 @@ def outcome(
             return round_closed(record)
         case Decision():
             title = mrkdwn(truncate(record.text, _TITLE_LENGTH))
-            note = f"*{record.ref}* {title} · {STATES[record.status]}"
+            note = f"*{record.ref}* {title} · {state_label(record)}"
         case ClusterClaim():
             note = _claim(record)
         case Poll() | Survey():

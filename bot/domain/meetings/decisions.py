@@ -33,6 +33,7 @@ STATES = {
     DecisionStatus.REJECTED: "not adopted",
     DecisionStatus.SUPERSEDED: "superseded",
 }
+WITHDRAWN = "withdrawn"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -72,6 +73,20 @@ class RecordedDecision:
     def is_over(self, now: datetime) -> bool:
         """Whether a written procedure's deadline has passed."""
         return self.decision.due_at is not None and self.decision.due_at <= now
+
+
+def is_withdrawn_vote(decision: Decision) -> bool:
+    """Whether a vote was stopped before it was counted; it is stored as rejected."""
+    is_rejected = decision.status is DecisionStatus.REJECTED
+    is_counted = decision.votes is not None or decision.quorum_met is not None
+    # A decision from another system may have been voted down without any totals.
+    was_held_here = decision.kind in BALLOTED and decision.author_id is not None
+    return is_rejected and was_held_here and not is_counted
+
+
+def state_label(decision: Decision) -> str:
+    """Return the word for a decision's outcome, or "open"."""
+    return WITHDRAWN if is_withdrawn_vote(decision) else STATES[decision.status]
 
 
 def method_label(decision: Decision) -> str:

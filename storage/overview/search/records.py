@@ -12,7 +12,8 @@ from sqlmodel import Session
 
 from bot.domain.common.references import RecordKind as Kind
 from bot.domain.common.references import label
-from bot.domain.meetings.decisions import IN_FORCE
+from bot.domain.meetings import DecisionStatus
+from bot.domain.meetings.decisions import IN_FORCE, WITHDRAWN, is_withdrawn_vote
 from bot.domain.overview.search import (
     Passage,
     RecordKind,
@@ -171,15 +172,26 @@ def _decisions(session: Session, ids: Ids) -> Iterator[SearchRecord]:
     rows = _rows(session, "decision", ids)
     dates = _meeting_dates(session, rows)
     successors = _children(session, "decision", ids, "supersedes_id")
+    withdrawn = _withdrawn_votes(session, rows)
     for row in rows:
         when = row.decided_on or dates.get(row.meeting_id, row.created_at)
         record = _numbered_record(
             RecordKind.DECISION, row, "dissent", title=row.text, when=when
         )
+        if row.id in withdrawn:
+            record = replace(record, status=WITHDRAWN)
         # An imported decision may still be stored as adopted.
         if any(later.status in IN_FORCE for later in successors[row.id]):
             record = replace(record, status="superseded", is_retired=True)
         yield record
+
+
+def _withdrawn_votes(session: Session, rows: Sequence[Any]) -> set[int]:
+    """Return the ids of the votes that were withdrawn, among these decisions."""
+    ids = [row.id for row in rows if row.status == DecisionStatus.REJECTED]
+    rejected = meeting_rows.DECISIONS.rows(session, id=ids) if ids else ()
+    decisions = map(meeting_rows.to_decision, rejected)
+    return {decision.id for decision in decisions if is_withdrawn_vote(decision)}
 
 
 def _actions(session: Session, ids: Ids) -> Iterator[SearchRecord]:

@@ -1,5 +1,6 @@
 """Decisions: voting rights, quorum and superseding."""
 
+from dataclasses import replace
 from datetime import timedelta
 
 import pytest
@@ -13,7 +14,7 @@ from bot.domain.common.errors import (
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.decisions import DecisionProposal
 from bot.domain.meetings import DecisionStatus
-from bot.domain.meetings.decisions import DecisionKind, VoteChoice
+from bot.domain.meetings.decisions import DecisionKind, VoteChoice, state_label
 from bot.services import decisions
 from bot.services.minutes import commands as minutes
 from bot.services.minutes import rewordings
@@ -396,3 +397,18 @@ def test_written_procedure_is_closed_from_its_private_card_only(group):
     assert "Close vote" in str(decision_views.card(view).content())
     assert "Close vote" not in str(decision_views.public(view).content())
     assert "Manage vote" in str(decision_views.recorded(view.recorded).content())
+
+
+def test_only_a_withdrawn_vote_is_called_withdrawn(group):
+    group.decide(kind=WRITTEN)
+    group.decide(kind=VOTE)
+
+    withdrawn = group.do(decisions.withdraw, "chair", number=2)
+    failed = pass_deadline(group)
+    imported = replace(withdrawn.decision, author_id=None)
+
+    assert "(withdrawn)" in decision_views.card(withdrawn).text
+    assert "(not adopted)" in decision_views.card(failed).text
+    assert state_label(imported) == "not adopted"
+    with pytest.raises(InvalidTransitionError, match="D-2 has been withdrawn"):
+        vote(group, "member", number=2)
