@@ -54,14 +54,15 @@ _LAST_CLOSING_DAY = re.compile(
 )
 # In "keep the survey open until Friday", the day is what the vote is about.
 _LASTING = re.compile(r"(?i)\b(?:keep|stay|remain|extend|postpon|delay|wait)")
-_WRITTEN = r"written (?:vote|procedure)"
+_WRITTEN = r"written (?:vote|ballot|procedure)"
 _VOTERS = r"(?:(?:all )?(?:the |our )?(?:members|clusters|group)|every(?:one|body))"
 # A pattern for the words that ask for a written vote, in a command or a sentence.
 NEW_VOTE = (
     r"(?i:(?:start|open|launch|hold|call(?: for)?|create|have|run|set up|organi[sz]e"
-    r"|(?:we|I) need|put (?:it |this |that )?to) "
-    rf"an? (?:(?:new|formal|quick|online) )?(?:{_WRITTEN}|vote)|{_WRITTEN}"
-    rf"|(?:let|have|ask|get) {_VOTERS} (?:to )?vote)"
+    r"|arrange|schedule|plan|conduct|(?:we|I) need|put (?:it |this |that )?to) "
+    r"an? (?:(?:new|formal|quick|online|electronic|e-?mail) |e-)?"
+    rf"(?:{_WRITTEN}|vote|ballot)|{_WRITTEN}"
+    rf"|(?:let|have|ask|get) {_VOTERS} (?:to )?vote|ballot {_VOTERS})"
 )
 _METHOD = re.compile(
     rf"(?:(?P<written>(?i:{_WRITTEN})"

@@ -115,6 +115,11 @@ _FROM_MEETING = re.compile(
 )
 # Two dates with their times outweigh the verb, and look like a new meeting.
 _MOVE = re.compile(r"(?i)(?:please )?(?:move|reschedule|postpone)\b")
+# The verbs of scheduling outweigh what is to be organised.
+_ORGANISED_VOTE = re.compile(
+    r"(?i)\b(?:organi[sz]e|schedule|plan|arrange|set up|hold) (?:an?|the) "
+    r"(?:(?!meeting|call|to )[\w-]+ )?(?:ballot|vote)\b(?! (?:meeting|call|session))"
+)
 # The previous owner's name would be taken for the new one's.
 _TAKE_OVER = re.compile(
     r"(?i)(?:I(?:['\u2019]ll| will| can| could)?|let me|(?:can|could|may) I) "
@@ -136,7 +141,7 @@ _TO_THE_GROUP = re.compile(r"(?i)\b(?:in)?to (?:the|our) (?:group|sig)\b(?!['\u2
 _AS_GUEST = re.compile(r"(?i)\b(?:guest|external|speaker|expert)\b")
 _INVITEE = re.compile(r"\b(?i:add|invite)((?: [^\W\da-z][\w'-]*\b(?![@.]\w)){1,4})")
 # The question mark is all that tells "Brussels or Lyon?" from a proposal.
-_OPTIONS_TO_VOTE_ON = re.compile(r"(?i).*\bvote\b.* or .*\?$")
+_OPTIONS_TO_VOTE_ON = re.compile(r"(?i).*\b(?:vote|ballot)\b.* or .*\?$")
 _BARE_HANDOVER = re.compile(
     r"(?i)(?:\w+,? )?(?:t?here (?:you (?:go|are)|it is|they are)|attached|voil[aà])\W*"
 )
@@ -157,6 +162,7 @@ _DENIED_BY = {
     "/action done": _UNFINISHED,
     _DONE_BY_TITLE: _UNFINISHED,
     "/action snooze": _REMIND_OTHERS,
+    "/meeting schedule": _ORGANISED_VOTE,
     "/practice accept": _REFUSAL,
 }
 _BY_TITLE = (

@@ -164,6 +164,22 @@ def test_closing_day_alone_does_not_make_a_request_for_a_vote(typed):
     assert recognition.intent != "/decision …"
 
 
+@pytest.mark.parametrize(
+    ("typed", "is_meeting"),
+    [
+        ("set up a secret ballot on the new chair", False),
+        ("organise a ballot on the meeting dates", False),
+        ("could somebody organise a ballot about the fee", False),
+        ("organise a meeting about the ballot", True),
+        ("schedule a meeting to vote on the fee", True),
+    ],
+)
+def test_request_for_a_ballot_is_no_request_for_a_meeting(typed, is_meeting):
+    offered = [choice.invocation.line for choice in read_sentence(typed).choices]
+
+    assert any(line.startswith("/meeting schedule") for line in offered) == is_meeting
+
+
 @pytest.mark.parametrize(("typed", "expected"), cases("means"))
 def test_sentence_is_understood(typed, expected):
     assert not typed.startswith("/") or read(typed).subcommand is None
