@@ -24,7 +24,7 @@ _COMMANDS = (
         intents=(
             IntentSpec(
                 Effect.CHANGES,
-                "{deciding}[ “{subject}”]",
+                "{deciding}[ “{subject}”][ (until {last_day})]",
                 arguments="{text}",
                 name="/decision …",
             ),

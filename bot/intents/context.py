@@ -13,7 +13,7 @@ from bot.domain.actions.numbers import may_continue
 from bot.domain.common import folding
 from bot.domain.common.dates import timezones
 from bot.domain.common.text import MENTION
-from bot.domain.decisions import NEW_VOTE
+from bot.domain.decisions import NEW_VOTE, split_closing_day
 from bot.domain.meetings import Meeting
 from bot.domain.scheduling.typed_details import STARTING, read_details
 from bot.domain.whitepaper.sections import comment_after_name, is_whole_paper
@@ -317,7 +317,7 @@ def _read_slots(
     if "{M}" in intent.line or is_of_meeting:
         values |= _meeting_slots(intent, english, values, context)
     if intent.name == "/decision …":
-        values |= _decision_slots(line, values["text"])
+        values |= _decision_slots(line, values["text"], context)
     if intent.name == "/whitepaper export" and values["format"] in {"", "json"}:
         values["format"] = context.paper_format if context else "pdf"
     if "{poll}" in intent.line and _NON_VOTERS.search(line):
@@ -591,7 +591,7 @@ def _poll(line: str, context: Context | None) -> str:
     return "list"
 
 
-def _decision_slots(line: str, text: str) -> Slots:
+def _decision_slots(line: str, text: str, context: Context | None) -> Slots:
     """Tell a request for a written vote from a decision that has been taken."""
     rest = line.replace(text or "\0", " ")
     method = "" if _VOTES_AGAINST.search(line) else slots.keyword("method", rest)
@@ -606,11 +606,16 @@ def _decision_slots(line: str, text: str) -> Slots:
         text = _question(text, line) if " or " in text else text
         if days := slots.find_dates(slots.in_english(rest)):
             closing_day = f", until {days[-1][0].replace('end ', 'end of ')}"
-    return {
+    values = {
         "deciding": voting if method else "Record the decision",
         "subject": text,
         "text": f"{method} {text}{closing_day}",
     }
+    if method and context:
+        proposal, last_day = split_closing_day(text + closing_day, today=context.today)
+        if proposal and last_day:
+            values |= {"subject": proposal, "last_day": _format_day(last_day)}
+    return values
 
 
 def _question(text: str, line: str) -> str:

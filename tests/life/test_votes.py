@@ -2,6 +2,8 @@
 
 import pytest
 
+from templates.common.forms import read_values
+
 from life.rules import membership
 
 pytestmark = pytest.mark.extended
@@ -29,3 +31,18 @@ def test_withdrawn_vote_is_shown_as_withdrawn(group):
         reply = chair.type(line).last.reply
         assert "withdrawn" in reply, line
         assert "not adopted" not in reply, line
+
+
+def test_confirmation_quotes_the_proposal_as_the_form_has_it(group):
+    cases = {
+        "start a vote on raising the fee, close it on Friday": "raising the fee",
+        "start a vote until Friday on raising the fee": "raising the fee",
+        "start a vote: should we raise it? closes on Friday": "should we raise it?",
+    }
+    for typed, proposal in cases.items():
+        question = group.chair.say(typed).last.reply
+        values = read_values(group.chair.press("Yes").client.view)
+        group.chair.close()
+
+        assert f"on “{proposal}” (until 27 November 2026)?" in question
+        assert (values["text"], values["ends_on"]) == (proposal, "2026-11-27")
