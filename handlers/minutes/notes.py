@@ -43,6 +43,7 @@ from templates.minutes import (
     preview_list,
     preview_parts,
     requests,
+    routine,
 )
 from templates.minutes.buttons import DraftItemRef, MinutesButton
 from templates.minutes.notes import NotesState
@@ -438,6 +439,8 @@ def _save_draft(request: Request, token: str, ticks: Mapping[int, bool]) -> None
         names=owner_names(request),
     )
     request.reply(notes.saved(result), instead=True)
+    for offer in routine.skipped_after_saving(result):
+        request.reply(offer)
     if result.is_held_back:
         offer_changes(request, result.record.meeting.number)
 

@@ -36,7 +36,6 @@ from templates.minutes.moves import move_buttons
 from templates.minutes.preview import other_content_button
 from templates.minutes.preview_items import approval_outcome
 from templates.minutes.questions import UNLISTED_OWNER, left_out
-from templates.minutes.routine import skipped_after_saving
 from templates.minutes.withdrawals import UNDO_NOTES
 
 FORM = "notes_form"
@@ -294,7 +293,6 @@ def saved(result: ImportedNotes) -> Post:
     post = Post.of(
         text,
         left_out(result),
-        skipped_after_saving(result),
         rows,
         _next_steps(result, version),
         read,

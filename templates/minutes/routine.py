@@ -15,7 +15,8 @@ from bot.domain.minutes.notes.prose import (
 )
 from bot.domain.scheduling.typed_details import read_details
 from templates.common.buttons import open_button
-from templates.common.messages import Content, button, row, section
+from templates.common.menus import card_controls
+from templates.common.messages import Content, Post, button, row, section
 from templates.common.options import option
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import long_date
@@ -95,12 +96,15 @@ def skipped_meeting(view: NotesPreview) -> Iterator[Content]:
             yield section(_still_scheduled(meeting), cancel)
 
 
-def skipped_after_saving(result: ImportedNotes) -> Iterator[Content]:
-    """Offer to cancel the meetings that saved notes call off."""
+def skipped_after_saving(result: ImportedNotes) -> Iterator[Post]:
+    """Offer to cancel the meetings that saved notes call off.
+
+    Each offer is a message of its own, which its meeting's cancellation replaces.
+    """
     for meeting in result.skipped:
         command = f"/meeting cancel {meeting.ref}"
         cancel = open_button(f"Cancel {meeting.ref}", command, result.sig_id)
-        yield section(_still_scheduled(meeting), cancel)
+        yield Post.of(_still_scheduled(meeting), card_controls([cancel]))
 
 
 def _still_scheduled(meeting: Meeting) -> str:

@@ -228,3 +228,18 @@ def test_many_uncertain_items_are_shown_a_screenful_at_a_time(chair):
 
     assert "Mark A-1 as done" in chair.press("Save these too").last.reply
     assert "have been posted" in chair.press("Save this too").last.reply
+
+
+def test_offer_to_cancel_a_meeting_ends_once_it_is_cancelled(chair):
+    chair.upload("notes.txt", f"{NOTES}No meetings in December.".encode())
+    press(chair, "Save and post minutes")
+    offers = [each for each in chair.messages() if "still scheduled" in each.text]
+
+    chair.press("Cancel M-2", chair.buttons_in(offers)).submit(
+        scope="This meeting only"
+    )
+
+    shown = str([each.blocks for each in chair.messages()])
+    assert "M-2 on 1 December 2026 is still" not in shown
+    assert "M-3 on 8 December 2026 is still" in shown
+    assert "Undo" in shown

@@ -8,7 +8,7 @@ from bot.domain.minutes.answers import WHO_CAME
 from bot.domain.minutes.drafts import FIRST_TO_REVIEW
 from bot.services.minutes.notes import answers, drafts
 from templates.minutes import document
-from templates.minutes.notes import saved
+from templates.minutes.routine import skipped_after_saving
 
 from support.databases import stored
 from support.meetings.monthly_minutes import (
@@ -332,12 +332,12 @@ def test_later_meeting_that_the_notes_skip_can_be_cancelled(group):
         assert ("Cancel M-4" in preview) == is_offered, text
 
 
-def test_confirmation_names_the_skipped_meetings_that_are_still_scheduled(group):
+def test_saving_names_the_skipped_meetings_that_are_still_scheduled(group):
     result = group.confirm(group.preview(2, f"{NOTES}No meeting in March or April."))
 
-    confirmation = str([block.to_dict() for block in saved(result).blocks])
-    assert "/meeting cancel M-3" in confirmation
-    assert "/meeting cancel M-4" in confirmation
+    first, second = (str(each.content()) for each in skipped_after_saving(result))
+    assert "/meeting cancel M-3" in first
+    assert "/meeting cancel M-4" in second
 
 
 @pytest.mark.parametrize(
