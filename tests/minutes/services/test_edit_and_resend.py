@@ -268,3 +268,15 @@ def test_program_can_still_prefer_the_edits(group):
     group.confirm(group.do(minutes_edits.review_changes, token=token, start=0))
 
     assert body(group).count("blue") == 2
+
+
+def test_notes_without_a_date_correct_the_minutes_that_they_repeat(group):
+    text = (
+        "Notes of the call\n\nWe compared thin film with paper wrap.\n\n"
+        "Decision: Test paper wrap in May\n\nAction: Anna to order paper wrap samples"
+    )
+    group.save(1, text)
+
+    draft = group.preview(None, f"{text}\n\nAction: Piet to book the lab").draft
+
+    assert (draft.meeting, draft.must_choose) == (1, False)

@@ -8,6 +8,7 @@ from functools import partial
 from itertools import compress
 
 from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.folding import letters_only
 from bot.domain.common.permissions import Role
 from bot.domain.common.personal_data.privacy import REDACTED
 from bot.domain.common.text import clean_with_tabs
@@ -64,6 +65,7 @@ _NAME_LEFT_OUT = (
 _MAX_UNRECOGNISED = 30
 _COPIED_MEETINGS = 3
 _MAX_PARTS = 4
+_RESENT_SHARE = 0.75
 
 
 def past_meetings(work: UnitOfWork) -> tuple[Meeting, ...]:
@@ -217,7 +219,7 @@ def _with_doubted_date(
         is_awaited = not (has_minutes or meeting.minutes_waived)
         if is_awaited or (draft.stated_on and draft.stated_on in dates):
             possible.append(meeting)
-    if not possible and (is_dated or is_named):
+    if not possible and (is_dated or is_named or _is_resent(work, draft, dated)):
         return draft
     readings = [
         Reading(day=meeting.starts_local.date(), meeting=meeting.number)
@@ -227,6 +229,17 @@ def _with_doubted_date(
     if not (possible or find_meeting(past, work.today)):
         readings.insert(0, Reading(day=work.today))
     return replace(draft, readings=tuple(readings), must_choose=True)
+
+
+def _is_resent(work: UnitOfWork, draft: NotesDraft, meeting: Meeting) -> bool:
+    """Whether notes without a date or a number mostly repeat a meeting's minutes."""
+    if draft.stated_on or draft.stated_meeting:
+        return False
+    latest = latest_version(minutes_rows.versions(work.session, meeting.id))
+    saved = letters_only(latest.body) if latest else ""
+    lines = [letters_only(line) for line in draft.text.split("\n")]
+    repeated = sum(len(line) for line in lines if line in saved)
+    return repeated > _RESENT_SHARE * sum(map(len, lines))
 
 
 def _read_meeting(
