@@ -6,8 +6,10 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from bot.domain.actions import ALL_CLUSTERS, ActionItem, ActionStatus
 from bot.domain.actions.statements import (
     ActionCancelReason,
+    Statement,
     compute_action,
     full_text,
+    in_force,
     origin_of,
     owners_of,
     unrecorded,
@@ -83,7 +85,8 @@ def _row(
     keys = [key for each in copies for key in owners_of(each)]
     own = (each for each in record.actions if each.action.number in numbers)
     newcomers = [each.newcomer for each in own if each.newcomer]
-    owner = series([*dict.fromkeys(names.get(key, "") for key in keys), *newcomers])
+    outsiders = newcomers or _unknown_owners(said)
+    owner = series([*dict.fromkeys(names.get(key, "") for key in keys), *outsiders])
     if copies[1:] and set(keys) == set(history.clusters):
         owner = "All clusters"
     # After a correction to the text, a statement still has the file's old cells.
@@ -108,6 +111,16 @@ def _row(
         is_assigned=any("owners" in each.fields for each in said),
         evidence=(action.evidence or "") if action.status is ActionStatus.DONE else "",
     )
+
+
+def _unknown_owners(said: Sequence[Statement]) -> list[str]:
+    """Return the unrecognised names beside a known owner, unless the user chose one."""
+    named = [each for each in in_force(said) if "owners" in each.fields]
+    return [
+        each.owner_text
+        for each in named[-1:]
+        if each.owner_text and owners_of(each) == each.read_owners
+    ]
 
 
 def _status(copies: Sequence[ActionItem], names: Mapping[str, str]) -> str:

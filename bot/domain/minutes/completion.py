@@ -20,12 +20,13 @@ _IS_FINISHED = re.compile(
 )
 _CLAUSE_END = re.compile(r"[,;] | and | (?:says|said|reported|confirmed|me|us) that ")
 _LABELLED_DONE = re.compile(rf"(?i)\W*(.+?)(?::| -) .*, {_FINISHED}\W*")
+_SEND = "send|circulate|distribute"
 # What else shows that a task is finished, by the task's verb.
 _RESULTS = {
     "write|draft|prepare|make|create|set|build|design": (
         "ready|(?<=is )up|live|online|sent|published"
     ),
-    "send|circulate|distribute": "(?:went|gone) out",
+    _SEND: "(?:went|gone) out",
 }
 _NOT_NEEDED = "no longer (?:needed|required|relevant)|(?:is|are|was|were) dropped"
 _IS_DROPPED = re.compile(rf"(?i)\W*we drop ([^,;]+)|(.+?){_IS} (?:{_NOT_NEEDED})")
@@ -67,6 +68,7 @@ _FINDINGS = re.compile(
 )
 _ENQUIRY = "^(?:contact|ask|call|talk|speak|approach)"
 _REPLY = re.compile(r", they (?:are|were|like|said|want|have) [^.]+")
+_RESPONSES = re.compile(r"(?:,| and) we have \w+ (?:answers|replies|responses) so far")
 _IS_LIVE = re.compile(r"\b(?:is|are) (?:now )?(online|live|ready)\b")
 # The writer's own verdict, in a clause of its own or directly before a remark.
 _VERDICT = re.compile(
@@ -114,8 +116,10 @@ def progress_of(report: str, task: str, *, is_listed: bool) -> Progress:
 
 
 def _without_content(report: str, task: str) -> str:
-    """Leave out what a talk or an enquiry found, which says nothing about progress."""
+    """Leave out what came of a talk, mailing or enquiry, which is not its progress."""
     report = _FINDINGS.sub(r"\1", report)
+    if mentions(f"^(?:{_SEND})", task) and not _has_steps(task):
+        report = _RESPONSES.sub("", report)
     is_open = mentions(f"{_UNFINISHED}|next (?:week|month)", report)
     is_answered = mentions(_ENQUIRY, task) and not is_open
     return _REPLY.sub("", report) if is_answered else report

@@ -22,6 +22,7 @@ _PENDING = rf"ongoing|in progress|yet|still|waiting|follows|to follow|{CHANGE}"
 _RESULT = r"\w\w+ed|sent|made|held|met|got|paid|found|written|ready|online|ok|yes"
 _NAMES_AFTER_STATUS = re.compile(r"\w+(?: by| for)?\W+(?!All\b)[A-ZÀ-Þ]")
 _DONE_EXCEPT = re.compile(r"(?i)done,? (?:(?:by |for )?all )?except (?:for )?([^?]+)")
+_COUNT = re.compile(r"\d+ ?%|\d+ (?:out )?of (?:the )?\d+|\d+ \w+ so far")
 _NAME = re.compile(r"[^\W\d][\w-]+")
 
 
@@ -42,7 +43,8 @@ def with_remark(item: NotesItem, remark: str, index: OwnerIndex) -> NotesItem:
     if keys:
         is_unread = len(keys) < len(matches) or statuses.says_more(remark)
     elif item.is_open or item.is_carried_forward:
-        is_unread = statuses.may_close(remark) or any(map(str.isdigit, remark))
+        may_have_date = any(map(str.isdigit, _COUNT.sub("", remark)))
+        is_unread = statuses.may_close(remark) or may_have_date
     else:
         is_unread = not item.is_done
     return replace(

@@ -74,6 +74,8 @@ _GUIDE = "Write the guide for hospitals"
     ("task", "report", "progress"),
     [
         (_GUIDE, "Anna wrote the guide.", "DONE"),
+        ("Send the poll", "Jo sent the poll and we have 31 answers so far.", "DONE"),
+        ("Run the poll", "Jo ran the poll and we have 31 answers so far.", "UNCLEAR"),
         (_GUIDE, "Anna showed the guide. It is still a little long.", "PROBABLY_DONE"),
         (_GUIDE, "Anna's guide is out, so nobody asks for one.", "PROBABLY_DONE"),
         (_GUIDE, "Anna wrote the guide. The annex is missing.", "OPEN"),

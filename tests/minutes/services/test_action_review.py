@@ -6,7 +6,7 @@ import pytest
 
 from bot.services.minutes.notes import answers
 
-from support.meetings.monthly_minutes import after_first_minutes, shown, table
+from support.meetings.monthly_minutes import after_first_minutes, owner_of, shown, table
 
 pytestmark = pytest.mark.extended
 
@@ -692,3 +692,51 @@ def test_me_in_a_task_is_the_sender(group):
     for text, title in cases.items():
         (item,) = group.preview(2, text).draft.items
         assert item.text == title
+
+
+@pytest.mark.parametrize(
+    ("line", "is_doubted"),
+    [
+        ("Anna Irish tenders - in progress, 2 of 5 answered", False),
+        ("Zoom licence - open, 3 offers so far", False),
+        ("Table of contents - ongoing, 80% ready", False),
+        ("Speakers - still open, now 23 April", False),
+        ("Table of contents - open, 2 of 5 pages, new date 31/2", True),
+    ],
+)
+def test_only_a_date_that_is_not_asked_about_gets_a_warning(group, line, is_doubted):
+    preview = shown(group.preview(2, REVIEW + line))
+
+    assert ("couldn't fully read" in preview) == is_doubted
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "Anna will take over the registration page from Piet.",
+        "Action: Anna takes over the registration page from Piet, by 15 March",
+    ],
+)
+def test_handover_is_not_also_a_new_action(group, line):
+    text = f"Present: Anna Tamm\n\n{line}"
+    view = group.preview(2, text)
+    assert [item.numbers for item in view.draft.items] == [(4,)]
+
+    while view.draft.items[0].is_asked:
+        view = group.reply(view, "yes")
+    group.confirm(view)
+    group.save(2, f"{text}\n\nIt rained.")
+
+    assert len(group.actions()) == len(ROWS)
+    assert owner_of(group.actions()[3]) == "Anna Tamm"
+
+
+def test_minutes_name_a_second_owner_who_is_not_in_the_group(group):
+    text = "Action: Anna and Filip to send the logo"
+    view = group.preview(2, text)
+    group.confirm(view)
+    assert "| Tallinn Health Cluster and Filip |" in group.printed(2)
+
+    view = group.preview(2, text)
+    group.confirm(group.edit_item(view, owners=("T0PLAYGROUND.UOTHER",)))
+    assert "| Send the logo | Lisbon Health Cluster |" in group.printed(2)

@@ -18,6 +18,7 @@ from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import NotesItemKind
 from bot.domain.minutes.notes.duplicates import keywords
 from bot.domain.minutes.notes.prose import reports_ongoing_work
+from bot.domain.minutes.notes.vocabulary import mentions
 from bot.domain.minutes.reports import Report, find_reports, is_report
 from bot.domain.minutes.shares import split_by_cluster
 from bot.services.group import owners
@@ -204,8 +205,11 @@ def _unless_reported(
     if item.is_decision:
         return _unticked(item) if is_change and not item.selected else item
     is_stated = item.numbers or item.row or item.is_cancelled
-    if is_stated or not (is_change or (own and is_report(item))):
+    is_handover = mentions("^take over", item.text)
+    if is_stated or not (is_change or (own and (is_handover or is_report(item)))):
         return item
+    if is_handover and is_change:
+        return None
     is_remark = item.is_review or reports_ongoing_work(item.text) or not item.owners
     return (
         None if item.is_done or (is_remark and not item.selected) else _unticked(item)
@@ -213,7 +217,14 @@ def _unless_reported(
 
 
 def _unticked(item: NotesItem) -> NotesItem:
-    return replace(item, selected=False, choices={}, questions=(), is_untouched=False)
+    return replace(
+        item,
+        selected=False,
+        choices={},
+        questions=(),
+        is_untouched=False,
+        is_unread=False,
+    )
 
 
 def _has_own_item(action: NotesItem, draft: NotesDraft) -> bool:
