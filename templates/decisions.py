@@ -295,6 +295,7 @@ def new_form(
     if meeting and DecisionKind.RULING in options.kinds:
         kinds[_OUTSIDE_MEETING] = "By the chair, outside a meeting"
     blocks = (
+        _cluster_notice(options),
         fields.input_for(_FIELDS["text"], text),
         fields.input_for(_FIELDS["kind"], kind, words=kinds),
         fields.input_for(_FIELDS["ends_on"], ends_on),
@@ -309,6 +310,16 @@ def new_form(
     return requirements.require_if(
         ExpandableModal(view, Decision), ends_on={"kind": DecisionKind.WRITTEN}
     )
+
+
+def _cluster_notice(options: DecisionOptions) -> Block | None:
+    """Offer to add a cluster on top of the form, which keeps what has been typed."""
+    if options.has_voters:
+        return None
+    text = "A vote needs at least one confirmed cluster."
+    if options.may_add_cluster:
+        return section(text, buttons.add_cluster(options.sig_id))
+    return section(f"{text} Please ask the chair to add one.")
 
 
 def _kind_label(kind: DecisionKind, meeting: Meeting | None) -> str:

@@ -171,12 +171,16 @@ class DecisionOptions:
     """The options for the decision modal. ``old`` is the decision being superseded.
 
     ``is_later`` means that the meeting's day has passed, so no method can be assumed.
+    Without ``has_voters``, the group ``sig_id`` needs a cluster before it can vote.
     """
 
     kinds: tuple[DecisionKind, ...]
     meeting: Meeting | None = None
     old: RecordedDecision | None = None
     is_later: bool = False
+    has_voters: bool = True
+    may_add_cluster: bool = False
+    sig_id: int = 0
 
 
 def tally(

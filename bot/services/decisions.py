@@ -151,6 +151,10 @@ _NO_MEETING = (
     "No meeting is in progress. Use a written procedure so that every cluster can "
     "vote, or start the meeting with /meeting start."
 )
+_NO_VOTERS = (
+    "The group has no clusters that can vote yet. The vote can start once one has been "
+    "added or confirmed."
+)
 _NO_QUORUM = (
     "There's no quorum: {} If more are present, update the attendance with /meeting "
     "attendance. Otherwise, use a written procedure."
@@ -172,7 +176,15 @@ def form_options(work: UserUnitOfWork, *, supersedes: str = "") -> DecisionOptio
         excluded |= {DecisionKind.CONSENSUS, DecisionKind.VOTE}
     kinds = tuple(kind for kind in DecisionKind if kind not in excluded)
     is_later = meeting is not None and meeting.starts_local.date() < work.today
-    return DecisionOptions(kinds=kinds, meeting=meeting, old=old, is_later=is_later)
+    return DecisionOptions(
+        kinds=kinds,
+        meeting=meeting,
+        old=old,
+        is_later=is_later,
+        has_voters=bool(seats_of(work).voting),
+        may_add_cluster=work.may(Permission.MANAGE_CLUSTERS),
+        sig_id=work.sig.id,
+    )
 
 
 @command(Permission.RECORD_DECISION)
@@ -194,6 +206,8 @@ def record(
             raise NotAllowedError("This form belongs to someone else.")
         return existing
     proposal = decision_rules.validate_proposal(proposal, now=work.now, zone=sig.zone)
+    if proposal.kind in BALLOTED and not seats_of(work).voting:
+        raise InvalidInputError({"kind": _NO_VOTERS})
     meeting = _meeting_for(work, proposal)
     old = None
     if proposal.supersedes is not None:

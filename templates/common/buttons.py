@@ -88,6 +88,11 @@ def open_button(label: str, command: str, sig_id: int) -> ButtonElement:
     return button(label, OPEN, sig_id, argument=command)
 
 
+def add_cluster(sig_id: int) -> ButtonElement:
+    """Return the button for whatever has to wait for the group's first cluster."""
+    return command_button("Add cluster", "/sig clusters add", sig_id)
+
+
 def start(sig_id: int, argument: str = "") -> ButtonElement:
     """Return the button with which a new user joins the group."""
     return button("Start", START, sig_id, argument=argument, style="primary")

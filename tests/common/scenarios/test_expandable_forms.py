@@ -11,7 +11,7 @@ from storage.group import sigs
 from storage.meetings import records as meetings
 from storage.tables import UnsentFormRow
 
-from support.groups import TEAM
+from support.groups import TEAM, ensure_cluster
 from support.meetings.scenarios_meetings import add_meeting_now, posted
 from support.slack.forms import expand_form, input_names, required_inputs
 
@@ -131,7 +131,10 @@ def test_poll_form_shows_only_title_and_times(slack, convenor, chair):
     assert len(table["rows"][1:]) == 4
 
 
-def test_written_vote_shows_its_last_day_as_required(slack, chair):
+def test_written_vote_shows_its_last_day_as_required(slack, convenor, chair):
+    with convenor.deps.db.read() as session:
+        sig = sigs.by_channel(session, TEAM, CHANNEL)
+    ensure_cluster(convenor.deps.db, sig.id, "EE")
     chair.command("/decision", "We adopt the plan.", channel=CHANNEL)
     slack.wait_until(lambda: chair.view is not None)
 
