@@ -1,6 +1,6 @@
 """`/sig mail`: email subscriptions."""
 
-from bot.domain.common.errors import NotFoundError, UnavailableError
+from bot.domain.common.errors import UnavailableError
 from bot.domain.common.permissions import Permission
 from bot.services.email import subscriptions as subscription_service
 from bot.services.group import members
@@ -52,7 +52,7 @@ def _open_invitation(request: Request, address: str = "", name: str = "") -> Non
             )
         )
     else:
-        raise NotFoundError("Please add their cluster first with `/sig clusters add`.")
+        request.reply(subscription_views.no_clusters(request.caller.sig.id))
 
 
 def _submit(request: Request) -> Post:

@@ -7,6 +7,7 @@ from bot.domain.mergers import SuccessionPreview
 from bot.services import mergers
 from bot.slack.router import Request, Router
 from handlers.group.buttons import group_button
+from templates.common import buttons
 from templates.common.messages import Post, paragraph
 from templates.mergers import messages as merger_messages
 from templates.mergers import modals as merger_modals
@@ -32,7 +33,8 @@ def merge_command(request: Request, rest: str) -> None:
 def _open(request: Request) -> None:
     choices = request.read(mergers.form_data)
     if not choices.clusters:
-        request.reply(paragraph(merger_messages.NO_CLUSTERS))
+        add = buttons.add_cluster(request.caller.sig.id)
+        request.reply(paragraph(merger_messages.NO_CLUSTERS, add))
         return
     plan = SuccessionPlan(effective_on=choices.today)
     state = merger_modals.MergerModalState(

@@ -8,7 +8,7 @@ from slack_sdk.models.views import View
 from bot.domain.group.clusters import Cluster
 from bot.domain.group.mailboxes import Mailbox, Subscriptions
 from bot.domain.meetings.calendars import EMAIL_LIMIT, NAME_LIMIT
-from templates.common import forms
+from templates.common import buttons, forms
 from templates.common.button_values import ButtonValue
 from templates.common.forms import RecordModalState
 from templates.common.messages import Confirm, Post, button, paragraph, section
@@ -66,6 +66,15 @@ def subscription_list(data: Subscriptions) -> Post:
     own = button("Change address" if data.own else "Subscribe", OWN, group)
     other = button("Add someone without Slack", OTHER, group)
     return Post.of(_INTRO, rows, own, None if data.others is None else other)
+
+
+def no_clusters(sig_id: int) -> Post:
+    """Say that a member can't be added before their cluster."""
+    text = (
+        "Each member represents a cluster, and this group has none yet. Please add "
+        "their cluster first."
+    )
+    return paragraph(text, buttons.add_cluster(sig_id))
 
 
 def own_form(state: RecordModalState) -> View:

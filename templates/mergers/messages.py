@@ -57,7 +57,7 @@ USAGE = (
     "Use `/sig merge` to merge, split, rename or replace clusters, and `/sig merge "
     "list` to see past changes or undo one."
 )
-NO_CLUSTERS = "This group has no clusters yet. Add one with `/sig clusters add`."
+NO_CLUSTERS = "This group has no clusters yet."
 _VOTES = {
     SuccessionKind.MERGER: "They now share one vote.",
     SuccessionKind.SPLIT: (

@@ -41,3 +41,12 @@ def test_chair_can_still_record_their_own_decision(chair):
     chair.type("/decision We meet monthly.").do("submits", chair.client.submit)
 
     assert count_decisions(chair) == 1
+
+
+@pytest.mark.parametrize("line", ["/sig add Ada Example ada@example.org", "/sig merge"])
+def test_missing_cluster_is_added_with_a_button(chair, line):
+    assert "`/sig" not in chair.type(line).last.reply
+
+    chair.press("Add cluster")
+
+    assert chair.client.view["callback_id"] == "cluster_basics"
