@@ -379,7 +379,9 @@ def _try_on_screen(args: Args, post: messages.Post, *, instead: bool) -> bool:
         view.get("callback_id") == messages.ANSWER
         and body.get("type") == "block_actions"
     ):
-        return update_view(args, messages.as_view(post, view["private_metadata"]))
+        answer = messages.as_view(post, view["private_metadata"])
+        answer.clear_on_close = view.get("clear_on_close")
+        return update_view(args, answer)
     origin = origins.of(body)
     is_sent_from_home = origin.is_home and body.get("type") == "view_submission"
     if (is_on_home(body) or is_sent_from_home) and (instead or post.is_short):

@@ -438,8 +438,8 @@ class Router:
             if expand and isinstance(outcome, View):  # the next step may have drafts
                 outcome = _with_drafts(request, outcome)
             if isinstance(outcome, Post) and _needs_modal(args, outcome):
-                outcome = in_same_modal(
-                    args, partial(_finish_submission, self.request(args), outcome)
+                outcome = _result_modal(
+                    self.request(args), outcome, closes_all=closes_all
                 )
             if isinstance(outcome, View | dict):
                 args.ack(**_view_ack(outcome, request.callback_id, above=push))
@@ -500,6 +500,15 @@ def _needs_modal(args: Args, reply: Post) -> bool:
     """Whether a form's reply has no conversation to go to, nor room on Home."""
     origin = origins.of(args.body)
     return origin.is_shortcut or (origin.is_home and not reply.is_short)
+
+
+def _result_modal(request: Request, reply: Post, *, closes_all: bool) -> View | None:
+    """Finish a submission, and return the modal to show in place of its form."""
+    view = in_same_modal(request.args, partial(_finish_submission, request, reply))
+    # Slack can't clear the stack and show the result in one response.
+    if view and closes_all:
+        view.clear_on_close = True
+    return view
 
 
 def _with_names(request: Request, text: str) -> str:

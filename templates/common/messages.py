@@ -243,6 +243,7 @@ _UPDATABLE_KEYS = (
     "submit",
     "close",
     "private_metadata",
+    "clear_on_close",
 )
 
 
