@@ -127,6 +127,11 @@ _PUT_TO_VOTE = re.compile(
     r"(?i)(?:(?P<before>.+)[.,] (?:please )?put (?:it|this|that)"
     r"|.*\bput (?!(?:it|this|that) to |.*\bput )(?P<object>.+)) to (?:a|the) vote\b"
 )
+# The tagger would stop at a word such as "vote" or "approved" in the decision itself.
+_STATED_DECISION = re.compile(
+    r"(?i)(?:(?:please )?(?:(?:record|log|add|note) )?(?:(?:the|a|this|new) )*decision"
+    r"(?::| that)|we (?:have )?(?:decided|agreed) that) (?P<decision>.+?)\.?"
+)
 _COMMENT_WORD = (
     r"(?<!the )\b(?:[ck]omm?ent|feedback|remar[kq]|note|opinion|observation|wording"
     r"|[ao][np]merk|uwag)\w*"
@@ -429,11 +434,13 @@ def _free_text(intent: Intent, line: str) -> str:
 
 
 def _proposal(line: str) -> str | None:
-    """Return what is to be voted on, or None if the tagger has to find it."""
+    """Return a proposal or a stated decision, or None if the tagger has to find it."""
     if vote := VOTE_REQUEST.fullmatch(line):
         return ", ".join(filter(None, vote.group("proposal", "closing")))
-    put = _PUT_TO_VOTE.match(line)
-    return (put["before"] or put["object"]) if put else None
+    if put := _PUT_TO_VOTE.match(line):
+        return put["before"] or put["object"]
+    stated = _STATED_DECISION.fullmatch(line)
+    return stated["decision"] if stated else None
 
 
 def _whole_topic(line: str, text: str) -> str:

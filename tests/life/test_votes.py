@@ -46,3 +46,18 @@ def test_confirmation_quotes_the_proposal_as_the_form_has_it(group):
 
         assert f"on “{proposal}” (until 27 November 2026)?" in question
         assert (values["text"], values["ends_on"]) == (proposal, "2026-11-27")
+
+
+def test_typed_decision_is_recorded_whole(group):
+    cases = {
+        "Decision: each cluster has one vote": "each cluster has one vote",
+        "We decided that each cluster has one vote": "each cluster has one vote",
+        "Record the decision that members vote by email": "members vote by email",
+        "new decision: the fee stays, as approved in May": (
+            "the fee stays, as approved in May"
+        ),
+    }
+    for typed, decision in cases.items():
+        question = group.chair.say(typed).last.reply
+
+        assert f"Record the decision “{decision}”?" in question, typed
