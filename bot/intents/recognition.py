@@ -31,6 +31,7 @@ from bot.intents.context import (
     offers_choice_of_times,
     read_slots,
 )
+from bot.intents.series_breaks import months_of_break
 from bot.intents.slots import REFERENCE, find_dates, in_english
 from bot.intents.spelling import corrected
 from bot.intents.titles import (
@@ -274,7 +275,8 @@ def recognise(
     if NOT_SUBMITTED.fullmatch(line) and "/sig" in catalogue.commands:
         name = "/sig pending practices"
         return Recognition(name, [_choice(name, "", catalogue, context)])
-    recognition = _classify(line, catalogue, context)
+    recognition = _series_break(line, catalogue, context)
+    recognition = recognition or _classify(line, catalogue, context)
     recognition = _member_by_email(line, recognition, catalogue) or recognition
     if context and not REFERENCE.search(line):
         recognition = (
@@ -319,6 +321,21 @@ def _chased(line: str, titles: Mapping[str, str]) -> str:
     known = " ".join(titles.values()).lower()
     is_action = titles and all(word in known for word in _BALLOT.findall(line))
     return match[1] if match and is_action else ""
+
+
+def _series_break(
+    line: str, catalogue: Catalogue, context: Context | None
+) -> Recognition | None:
+    """Recognise "no meetings in July and August" as a change to the series."""
+    months = months_of_break(line, context.upcoming if context else ())
+    if months is None or "/meeting" not in catalogue.commands:
+        return None
+    names = ", ".join(months)
+    invocation = Invocation("/meeting", f"skip-months {names}".strip(), asks_first=True)
+    label = "I can only pause a series for whole months. Choose the months to skip"
+    if months:
+        label = f"Edit the meeting series to skip {names} every year"
+    return Recognition("/meeting skip-months", [Choice(invocation, label)])
 
 
 def _member_by_email(

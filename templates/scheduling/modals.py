@@ -316,7 +316,9 @@ def _recurrence_inputs(values: FormValues) -> list[Block]:
             "every", "Interval (in months or weeks)", value_of("every"), low=1, high=52
         ),
         forms.date_picker("ends_on", "End date", value_of("ends_on"), hint=_ENDS),
-        *forms.multi_select("skip_months", "Months to skip", months, skipped),
+        *forms.multi_select(
+            "skip_months", "Months to skip every year", months, skipped
+        ),
         *forms.multi_select(
             "holiday_countries",
             "Avoid public holidays in",

@@ -2,7 +2,10 @@
 
 import pytest
 
+from templates.common.forms import read_values
+
 from life.people import SlackPerson
+from life.rules import membership
 
 pytestmark = pytest.mark.extended
 
@@ -40,3 +43,48 @@ def test_result_still_closes_the_form_after_it_has_been_replaced(chair):
     chair.do("closes the result", chair.client.close_view)
 
     assert chair.client.view is None
+
+
+def schedule_series(chair):
+    chair.type("/meeting schedule Board second Tuesday of every month 10:00")
+    chair.do("previews", chair.client.submit).do("saves", chair.client.submit)
+
+
+def meeting_days(chair):
+    starts = chair.group.bot.values("SELECT starts_local FROM meeting ORDER BY number")
+    return [str(start)[:10] for start in starts]
+
+
+def test_break_in_the_series_leads_to_its_months_to_skip(chair):
+    schedule_series(chair)
+    before = meeting_days(chair)
+
+    chair.say("no meetings in January and February").press("Yes")
+
+    assert list(read_values(chair.client.view)["skip_months"]) == ["1", "2"]
+    assert "every year" in str(chair.client.view)
+    assert meeting_days(chair) == before
+    chair.do("previews", chair.client.submit).do("saves", chair.client.submit)
+    assert meeting_days(chair) == ["2026-12-08", "2027-03-09", "2027-04-13"]
+
+    chair.say("pause from July to September").press("Skip months")
+
+    months = read_values(chair.client.view)["skip_months"]
+    assert list(months) == ["1", "2", "7", "8", "9"]
+
+
+def test_break_without_a_series_says_what_to_do(chair):
+    reply = chair.say("no meetings in July and August").last.reply
+
+    assert "no meeting series" in reply
+    assert [button.label for button in chair.offered()] == ["List meetings"]
+
+
+def test_member_is_told_who_can_pause_the_series(new_group):
+    with new_group() as group:
+        membership.found_group(group)
+        member = next(each for each in group.people if each.role == "member")
+
+        reply = member.say("no meetings in July and August").last.reply
+
+    assert "can schedule, reschedule and cancel meetings" in reply
