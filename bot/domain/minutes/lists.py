@@ -11,8 +11,10 @@ from typing import NamedTuple
 from bot.domain.meetings import Decision, DecisionStatus
 from bot.domain.meetings.decisions import (
     STATES,
+    WITHDRAWN,
     RecordedDecision,
     method_label,
+    state_label,
     votes_line,
 )
 from bot.domain.minutes.models import LATER_ADDITIONS, MinutesSource
@@ -63,7 +65,7 @@ def entry_text(recorded: RecordedDecision, escape: Escape) -> str:
 
 def _facts(decision: Decision) -> list[str]:
     method = "" if decision.is_from_notes else method_label(decision)
-    facts = [method, STATES[decision.status], votes_line(decision)]
+    facts = [method, state_label(decision), votes_line(decision)]
     if decision.quorum_met is not None:
         facts.append("quorum met" if decision.quorum_met else "no quorum")
     return [fact for fact in facts if fact]
@@ -159,8 +161,8 @@ def changed_outcomes(record: MinutesSource) -> Iterator[RecordedDecision]:
     own = {each.decision.number for each in record.decisions}
     for each in record.decisions:
         details = entries[each.ref].details if each.ref in entries else ""
-        stated = {*details.split("; ")} & {*STATES.values()}
-        correct = {STATES[each.decision.status]}
+        stated = {*details.split("; ")} & {*STATES.values(), WITHDRAWN}
+        correct = {state_label(each.decision)}
         if each.superseded_by not in {*own, None}:  # that is for later minutes to say
             correct.add(STATES[DecisionStatus.ADOPTED])
         if stated - correct:

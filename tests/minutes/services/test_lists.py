@@ -487,6 +487,16 @@ def test_vote_that_has_closed_is_not_approved_as_open(group):
         approve(group, 2)
 
 
+def test_withdrawn_vote_is_minuted_as_withdrawn(group):
+    group.after(2)
+    group.group.decide("We rent a bus")
+    group.save(2, "We met.")
+
+    group.do(decisions.withdraw, number=3)
+
+    assert "withdrawn" in document.text_of(group.record(2))
+
+
 def test_rewritten_minutes_need_no_lists_and_withdraw_nothing(group):
     text = f"# Our call\n\nA van it is.\n\n{FRENCH}"
     group.edit_whole(1, body(group), text)
