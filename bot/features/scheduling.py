@@ -22,7 +22,6 @@ from bot.services.meetings import reminders as meeting_reminders
 from bot.services.scheduling import agendas, creation
 from bot.services.scheduling import commands as scheduling_commands
 from bot.services.scheduling import notifications as meeting_notifications
-from bot.services.scheduling import series as series_service
 from handlers.scheduling import agendas as agendas_handlers
 from handlers.scheduling import checks as meeting_checks
 from handlers.scheduling import meetings as meetings_handlers
@@ -223,14 +222,6 @@ _COMMANDS = (
         wordings=[
             Wording("remind, reminder, reminders", "me |.*before", after=say.CHANGE)
         ],
-    ),
-    Command(
-        "/meeting skip-months",
-        "July, August",
-        handler=meetings_handlers.skip_months_command,
-        use_case=series_service.save,
-        help="skip those months in the series, every year",
-        check=meeting_checks.check_series,
     ),
     Command(
         "/meeting link",

@@ -31,7 +31,7 @@ from bot.intents.context import (
     offers_choice_of_times,
     read_slots,
 )
-from bot.intents.series_breaks import months_of_break
+from bot.intents.series_breaks import asks_for_break
 from bot.intents.slots import REFERENCE, find_dates, in_english
 from bot.intents.spelling import corrected
 from bot.intents.titles import (
@@ -327,15 +327,13 @@ def _series_break(
     line: str, catalogue: Catalogue, context: Context | None
 ) -> Recognition | None:
     """Recognise "no meetings in July and August" as a change to the series."""
-    months = months_of_break(line, context.upcoming if context else ())
-    if months is None or "/meeting" not in catalogue.commands:
+    is_break = context and asks_for_break(line, context.upcoming)
+    if not is_break or "/meeting" not in catalogue.commands:
         return None
-    names = ", ".join(months)
-    invocation = Invocation("/meeting", f"skip-months {names}".strip(), asks_first=True)
-    label = "I can only pause a series for whole months. Choose the months to skip"
-    if months:
-        label = f"Edit the meeting series to skip {names} every year"
-    return Recognition("/meeting skip-months", [Choice(invocation, label)])
+    # This command opens the whole form of the series, with its months to skip.
+    invocation = Invocation("/meeting", "reminders", asks_first=True)
+    label = "Open the meeting series, so that you can choose the months to skip"
+    return Recognition(invocation.line, [Choice(invocation, label)])
 
 
 def _member_by_email(

@@ -22,33 +22,19 @@ _BREAK = re.compile(
     r"|(?:there (?:are|will be) |we have )?no (?:meetings?|calls?)"
     r"|we (?:don['\u2019]?t|won['\u2019]?t|do not|will not) meet"
     r"|(?:summer|winter) break):? (?:(?:in|for|during|over) )?"
-    rf"(?:(?P<range>(?:from )?{_MONTH}{_UP_TO}{_MONTH}|between {_MONTH} and {_MONTH})"
+    rf"(?:(?:(?:from )?{_MONTH}{_UP_TO}{_MONTH}|between {_MONTH} and {_MONTH})"
     rf"|{_MONTH}(?:(?:,|,? (?:and|or|&)) (?:in )?{_MONTH})*)"
     r"(?: 20\d\d)?(?:,? please)?[ .!?]*"
 )
 
 
-def months_of_break(line: str, upcoming: Sequence[Meeting]) -> list[str] | None:
-    """Return the months of a break, or None if a line doesn't ask for one.
-
-    The list is empty for a pause that isn't given in whole months.
-    """
+def asks_for_break(line: str, upcoming: Sequence[Meeting]) -> bool:
+    """Whether a line asks to interrupt a series, rather than to cancel one meeting."""
     is_question = line.endswith("?") and not line.lower().startswith(("can", "could"))
-    if is_question:
-        return None
-    request = _BREAK.fullmatch(line)
-    if request is None:
-        return [] if _PAUSE.fullmatch(line) else None
+    if is_question or not (upcoming and upcoming[0].series_id):
+        return False
     months = [name.title() for name in re.findall(rf"(?i){_MONTH}", line)]
-    if request["range"]:
-        return months_between(*months)
     scheduled = [MONTHS[meeting.starts_local.month - 1] for meeting in upcoming]
     is_one_meeting = len(months) == 1 and scheduled.count(months[0]) == 1
-    return None if is_one_meeting else months
-
-
-def months_between(first: str, last: str) -> list[str]:
-    """Return the names of these months and of those between them."""
-    start = MONTHS.index(first)
-    year = [*MONTHS[start:], *MONTHS[:start]]
-    return year[: year.index(last) + 1]
+    is_break = _BREAK.fullmatch(line) and not is_one_meeting
+    return bool(is_break or _PAUSE.fullmatch(line))

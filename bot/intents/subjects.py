@@ -25,7 +25,7 @@ _MAX_REQUEST = 150
 # These intents have a date too, but are not about a new meeting.
 _NOT_SCHEDULING = re.compile(
     r"/action|/sig (?:ask|pause|recap)"
-    r"|/meeting (?:move|cancel|re|rsvp|poll|minutes|agenda|attendance|skip)"
+    r"|/meeting (?:move|cancel|re|rsvp|poll|minutes|agenda|attendance)"
 )
 _EXISTING_MEETING = re.compile(
     rf"(?:I(?! want| need| would)|change|{say.POSTPONE.replace(', ', '|')}) "

@@ -5,7 +5,6 @@ from datetime import date, timedelta
 from bot.domain.common.errors import InvalidInputError, NotFoundError
 from bot.domain.common.permissions import Permission
 from bot.intents import slots
-from bot.intents.series_breaks import months_between
 from bot.services.meetings import queries as meeting_queries
 from bot.services.overview import home, recap
 from bot.services.waiting import queries as waiting_queries
@@ -59,8 +58,7 @@ def pending_command(request: Request, text: str) -> None:
 
 def pause_command(request: Request, text: str) -> None:
     if period := slots.find_later_period(text, request.today):
-        months = _months_to_skip(request, period)
-        request.reply(briefings.later_pause(request.caller.sig, *period, months=months))
+        request.reply(briefings.later_pause(request.caller.sig, *period))
         return
     person = request.caller.person
     if text.lower() in {"off", "always"}:
@@ -69,14 +67,6 @@ def pause_command(request: Request, text: str) -> None:
         until = _parse_day(request, text, is_past=False)
         person = request.save(settings.set_reminders, enabled=True, paused_until=until)
     request.reply(briefings.pause(request.caller.sig, person, request.today))
-
-
-def _months_to_skip(request: Request, period: slots.Period) -> list[str]:
-    """Return a period's months, if the caller may mean a break in the meetings."""
-    may_schedule = request.caller.may(request.deps.clock, Permission.SCHEDULE_MEETINGS)
-    if not (may_schedule and period.end and period.start.day == period.end.day == 1):
-        return []
-    return months_between(f"{period.start:%B}", f"{period.end:%B}")
 
 
 def join_command(request: Request, text: str) -> None:

@@ -27,10 +27,8 @@ from bot.services.scheduling import series as series_service
 from bot.slack.replies import open_view
 from bot.slack.router import CommandHandler, Request, RequestHandler, Router
 from handlers.group.buttons import group_button, useful_buttons
-from handlers.scheduling import checks as meeting_checks
 from templates.actions.cards import with_actions
 from templates.common.messages import Post
-from templates.common.words import MONTHS
 from templates.meetings import cards as meeting_cards
 from templates.scheduling import messages as meeting_messages
 from templates.scheduling import modals as scheduling_modals
@@ -176,34 +174,15 @@ def reminders_command(request: Request, text: str) -> None:
     editable = request.read(scheduling_commands.editable, text=name)
     if editable.series is None:
         raise UnavailableError(_NO_SERIES.format(editable.meeting.ref))
-    state = _series_state(request, editable)
+    values = meeting_form_values(editable.meeting)
+    values |= recurrence_form_values(editable.series)
     lead_times = read_lead_times(when)
-    if lead_times:
-        state = replace(state, typed={**state.typed, "reminders": lead_times})
+    values["reminders"] = lead_times or values["reminders"]
+    state = _form_state(request, editable)
+    state = replace(state, scope=SeriesScope.FOLLOWING, typed=values)
     # Not collapsed, which would hide the reminders.
     open_view(request.args, scheduling_modals.series_modal(state))
     request.report_unused("" if lead_times else when)
-
-
-def skip_months_command(request: Request, text: str) -> None:
-    """Open the form of the series, with the named months added to those it skips."""
-    state = _series_state(request, meeting_checks.next_in_series(request))
-    skipped = set(state.typed.get("skip_months") or ())
-    for number, name in enumerate(MONTHS, start=1):
-        if name.lower() in text.lower():
-            skipped.add(str(number))
-    months = tuple(sorted(skipped, key=int))
-    state = replace(state, typed={**state.typed, "skip_months": months})
-    # Not collapsed, which would hide the months.
-    open_view(request.args, scheduling_modals.series_modal(state))
-
-
-def _series_state(request: Request, change: MeetingChange) -> MeetingModalState:
-    """Return the state for editing a series from this meeting onwards."""
-    rule = recurrence_form_values(change.series) if change.series else {}
-    values = {**meeting_form_values(change.meeting), **rule}
-    state = _form_state(request, change)
-    return replace(state, scope=SeriesScope.FOLLOWING, typed=values)
 
 
 def _submit_edit(request: Request) -> Post | View:

@@ -142,13 +142,8 @@ def _decision_text(record: RecordedDecision) -> str:
     return f"Proposal {title} ({state_label(record.decision)})"
 
 
-def later_pause(
-    sig: Sig, start: date, end: date | None, *, months: Sequence[str] = ()
-) -> Post:
-    """Say that a pause can't start later, and offer one from today.
-
-    With ``months``, also offer to skip those in the meeting series.
-    """
+def later_pause(sig: Sig, start: date, end: date | None) -> Post:
+    """Say that a pause can't start later, and offer one from today."""
     text = (
         "I can't schedule a pause for later, so nothing has changed. You can ask me "
         f"again on {long_date(start)}"
@@ -156,15 +151,10 @@ def later_pause(
     if end is None:
         settings = _button(sig, "Reminder settings", "/sig pause")
         return paragraph(f"{text}, or pause your reminders from today.", settings)
-    text += f", or pause your reminders from today until {long_date(end)}."
-    from_today = _button(
-        sig, "Pause from today", f"/sig pause until {end.day} {end:%B %Y}"
+    return paragraph(
+        f"{text}, or pause your reminders from today until {long_date(end)}.",
+        _button(sig, "Pause from today", f"/sig pause until {end.day} {end:%B %Y}"),
     )
-    if not months:
-        return paragraph(text, from_today)
-    skip = _button(sig, "Skip months", f"/meeting skip-months {', '.join(months)}", 1)
-    text += " If you mean the group's meetings, the series can skip those months."
-    return paragraph(text, from_today, skip)
 
 
 def pause(sig: Sig, person: Person, today: date) -> Post:

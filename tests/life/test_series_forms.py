@@ -2,10 +2,7 @@
 
 import pytest
 
-from templates.common.forms import read_values
-
 from life.people import SlackPerson
-from life.rules import membership
 
 pytestmark = pytest.mark.extended
 
@@ -57,34 +54,27 @@ def meeting_days(chair):
 
 def test_break_in_the_series_leads_to_its_months_to_skip(chair):
     schedule_series(chair)
-    before = meeting_days(chair)
 
     chair.say("no meetings in January and February").press("Yes")
 
-    assert list(read_values(chair.client.view)["skip_months"]) == ["1", "2"]
-    assert "every year" in str(chair.client.view)
-    assert meeting_days(chair) == before
-    chair.do("previews", chair.client.submit).do("saves", chair.client.submit)
+    assert "Months to skip every year" in str(chair.client.view)
+    chair.submit(skip_months=["1", "2"])
     assert meeting_days(chair) == ["2026-12-08", "2027-03-09", "2027-04-13"]
 
-    chair.say("pause from July to September").press("Skip months")
 
-    months = read_values(chair.client.view)["skip_months"]
-    assert list(months) == ["1", "2", "7", "8", "9"]
-
-
-def test_break_without_a_series_says_what_to_do(chair):
-    reply = chair.say("no meetings in July and August").last.reply
-
-    assert "no meeting series" in reply
-    assert [button.label for button in chair.offered()] == ["List meetings"]
-
-
-def test_member_is_told_who_can_pause_the_series(new_group):
-    with new_group() as group:
-        membership.found_group(group)
-        member = next(each for each in group.people if each.role == "member")
-
-        reply = member.say("no meetings in July and August").last.reply
-
-    assert "can schedule, reschedule and cancel meetings" in reply
+def test_only_a_request_for_a_break_offers_the_series(chair):
+    assert "months to skip" not in chair.say("skip August").last.reply
+    schedule_series(chair)
+    cases = {
+        "Can we pause the meetings from July to September?": True,
+        "we don't meet in july, august or december": True,
+        "summer break July-August": True,
+        "skip August": True,
+        "pause the series until September": True,
+        "no meetings in July and August?": False,
+        "I can't attend the meetings in July and August": False,
+        "pause the meeting reminders from July to September": False,
+        "no meeting in February": False,
+    }
+    for typed, is_break in cases.items():
+        assert ("months to skip" in chair.say(typed).last.reply) == is_break, typed

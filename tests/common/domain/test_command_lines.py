@@ -180,22 +180,6 @@ def test_request_for_a_ballot_is_no_request_for_a_meeting(typed, is_meeting):
     assert any(line.startswith("/meeting schedule") for line in offered) == is_meeting
 
 
-@pytest.mark.parametrize(
-    "typed",
-    [
-        "no meetings in July and August?",
-        "I can't attend the meetings in July and August",
-        "pause the meeting reminders from July to September",
-        "pause the meetings reminders",
-        "no meeting in February",
-    ],
-)
-def test_other_talk_of_months_leaves_the_series_alone(typed):
-    offered = [choice.invocation.line for choice in read_sentence(typed).choices]
-
-    assert not any("skip-months" in line for line in offered)
-
-
 @pytest.mark.parametrize(("typed", "expected"), cases("means"))
 def test_sentence_is_understood(typed, expected):
     assert not typed.startswith("/") or read(typed).subcommand is None
