@@ -13,6 +13,7 @@ _SAMPLE_LENGTH = 50_000
 _SAMPLE_ROWS = 50
 # One word such as "date" can stand between two commas of any sentence.
 _MIN_KNOWN_HEADINGS = 2
+_MAX_HEADING_WORDS = 6
 # Notes that contain a small table are still notes, but a table may have a title.
 _MIN_SHARE_OF_TEXT = 0.6
 # Prose has commas too, but not the same number on most lines.
@@ -48,6 +49,10 @@ def is_clearly_a_table(text: str) -> bool:
 
 
 def _has_clear_headings(table: DetectedTable) -> bool:
-    known = sum(bool(column.key) and not column.is_guess for column in table.columns)
-    is_sentence = table.columns[-1].heading.endswith(_SENTENCE_ENDS)
-    return known >= _MIN_KNOWN_HEADINGS and not is_sentence
+    headings = [column.heading for column in table.columns if column.heading]
+    known = sum(
+        len(column.heading.split()) <= _MAX_HEADING_WORDS
+        for column in table.columns
+        if column.key and not column.is_guess
+    )
+    return known >= _MIN_KNOWN_HEADINGS and not headings[-1].endswith(_SENTENCE_ENDS)
