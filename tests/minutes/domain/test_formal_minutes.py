@@ -815,3 +815,22 @@ def test_sentence_beneath_an_action_may_report_it_as_done(remark, selected):
 )
 def test_date_may_follow_the_associations_name(line, day):
     assert parse(f"Board minutes\n\n{line}").held_on == day
+
+
+@pytest.mark.parametrize(
+    ("text", "present", "absent"),
+    [
+        ("Anna, Bo and Piet were there, Jo sent apologies.", "Anna Bo Piet", "Jo"),
+        ("Anna and Bo attended and Jo and Piet were excused.", "Anna Bo", "Jo Piet"),
+        ("Anna and Bo were there, but Jo could not make it.", "Anna Bo", "Jo"),
+        ("Anna, Bo and Piet discussed the fee, Jo sent apologies.", "", "Jo"),
+        ("Anna, Bo and Piet had a good talk, Jo was absent.", "", "Jo"),
+        ("Anna, Ahmed and Jo sent apologies.", "", "Anna Ahmed Jo"),
+        ("Anna and Bo were there, and saw the new ward.", "", ""),
+    ],
+)
+def test_apology_covers_only_the_names_in_its_clause(text, present, absent):
+    notes = parse(f"Meeting of 12 January 2027\n\nWe had a long talk. {text}")
+
+    assert [person.name for person in notes.present] == present.split()
+    assert [person.name for person in notes.absent] == absent.split()

@@ -7,7 +7,7 @@ from itertools import chain, islice, pairwise, repeat
 
 from bot.domain.common.folding import fold_aligned
 from bot.domain.common.personal_data.person_names import initials
-from bot.domain.minutes.notes import vocabulary
+from bot.domain.minutes.notes import signals, vocabulary
 from bot.domain.minutes.notes.lines import NotesLine
 from bot.domain.minutes.notes.models import MAX_ITEM_LENGTH, Attendee
 from bot.domain.minutes.notes.participants import attendees, rolls
@@ -40,11 +40,17 @@ _CLAUSE = re.compile(r"(?: [a-z]+){5}(?![^()]{0,150}\))")
 _UNMARKED = frozenset({"", "-", "N", "A", "No"})
 _WITH_ADDRESS = re.compile(r"^([A-ZÀ-Þ-]{2,}), ([\w-]+), \d.*")
 _SEVERAL = "(?=.* (?:and|und|et|en|y) |[^,]*,[^,]*,)"
+_NEXT_CLAUSE = "(?:,? (?:and|but|while)|,) "
+_THEN_ABSENT = f"{_NEXT_CLAUSE}.+ {vocabulary.WERE_ABSENT}"
+# In lower case, since a name such as Ahmed ends like a verb.
+_EARLIER_CLAUSE = re.compile(
+    rf"^.+ (?=[a-z])(?:were|was|are|is|had|sat|{signals.PAST})\b.*?{_NEXT_CLAUSE}"
+)
 _SENTENCES = (
     (NotesSection.PRESENT, rf"(?:.{{0,80}}[,;] )?{vocabulary.PRESENT_WERE}:? (.+)"),
     (
         NotesSection.PRESENT,
-        rf"{_SEVERAL}(.+?) {vocabulary.WERE_PRESENT}(?:\.?|; .+)",
+        rf"{_SEVERAL}(.+?) {vocabulary.WERE_PRESENT}(?:(?:{_THEN_ABSENT})?\.?|; .+)",
     ),
     (NotesSection.PRESENT, r".{0,120}? with (.+) (?:present|in attendance)\.?"),
     (NotesSection.PRESENT, r".{0,80} (?:meeting|call) \(((?:[^,;()]+, ){2,}[^;()]+).*"),
@@ -272,7 +278,10 @@ def _parse_sentences(text: str) -> Iterator[tuple[NotesSection, Attendee]]:
         folded = fold_aligned(sentence[:MAX_ITEM_LENGTH])
         for section, source in _SENTENCES:
             if match := pattern(source).fullmatch(folded):
-                people = parse_list(sentence[slice(*match.span(1))])
+                names = sentence[slice(*match.span(1))]
+                if section is NotesSection.ABSENT and match.start(1) == 0:
+                    names = _EARLIER_CLAUSE.sub("", names)
+                people = parse_list(names)
                 if people and all(map(attendees.is_written_as_name, people)):
                     yield from _entries(section, people, sentence)
 
