@@ -6,7 +6,6 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from bot.domain.actions import ALL_CLUSTERS, ActionItem, ActionStatus
 from bot.domain.actions.statements import (
     ActionCancelReason,
-    Statement,
     compute_action,
     full_text,
     in_force,
@@ -85,7 +84,7 @@ def _row(
     keys = [key for each in copies for key in owners_of(each)]
     own = (each for each in record.actions if each.action.number in numbers)
     newcomers = [each.newcomer for each in own if each.newcomer]
-    outsiders = newcomers or _unknown_owners(said)
+    outsiders = newcomers or _unknown_owners(action, history)
     owner = series([*dict.fromkeys(names.get(key, "") for key in keys), *outsiders])
     if copies[1:] and set(keys) == set(history.clusters):
         owner = "All clusters"
@@ -113,9 +112,14 @@ def _row(
     )
 
 
-def _unknown_owners(said: Sequence[Statement]) -> list[str]:
+def _unknown_owners(action: ActionItem, history: History) -> list[str]:
     """Return the unrecognised names beside a known owner, unless the user chose one."""
-    named = [each for each in in_force(said) if "owners" in each.fields]
+    named = [
+        each
+        for each in in_force(history.by_action[action.number])
+        if "owners" in each.fields
+        if each.at <= history.blank.at or history.is_own(each)
+    ]
     return [
         each.owner_text
         for each in named[-1:]

@@ -216,7 +216,8 @@ def _states_result(clause: str, task: str) -> bool:
     """Whether a clause has only a task's words and its result: "The page is live"."""
     stated = re.fullmatch(
         r"(?i)\W*(?:(?:\w+ )?(?:has )?finished (.+?)"
-        rf"|(?:both )?(.+?){_IS} (?:{results_of(task)})(?: (?:on|last) .+)?)\W*",
+        rf"|(?:both )?(.+?){_IS} (?:{results_of(task)})"
+        r"(?: (?:on|last) .+| as well| too)?)\W*",
         clause,
     )
     if stated is None or _has_steps(task):

@@ -48,6 +48,7 @@ _CONVINCING = 3
 _FOR_ALL = {Progress.OPEN, Progress.PROBABLY_DROPPED}
 _PROBABLE = {Progress.PROBABLY_DONE, Progress.PROBABLY_DROPPED}
 _LABEL = re.compile(r"(\w+(?: \w+){1,3}): ")
+_NEXT_SUBJECT = re.compile(r"(?<=,) (?=and (?:the |[A-ZÀ-Þ]\w))")
 _TOPIC_END = re.compile(r"[:,] | ->? ")
 # Dates and numbers say nothing about the subject, and "not" has the stem of "note".
 _NO_SUBJECT = re.compile(
@@ -174,7 +175,14 @@ def _read_lines(
     sources = [_source_of(item, lines) for item in items]
     for line in lines:
         own = [item for item, each in zip(items, sources, strict=True) if each == line]
-        yield [_read_sentence(each, own, key_of) for each in split_statements(line)]
+        clauses = (c for each in split_statements(line) for c in _clauses_of(each))
+        yield [_read_sentence(each, own, key_of) for each in clauses]
+
+
+def _clauses_of(sentence: str) -> list[str]:
+    """Split a sentence that joins two reports, each with its own subject."""
+    clauses = _NEXT_SUBJECT.split(sentence)
+    return clauses if all(map(states_progress, clauses)) else [sentence]
 
 
 def _source_of(item: NotesItem, lines: dict[str, set[str]]) -> str:

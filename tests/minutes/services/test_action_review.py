@@ -735,8 +735,28 @@ def test_minutes_name_a_second_owner_who_is_not_in_the_group(group):
     text = "Action: Anna and Filip to send the logo"
     view = group.preview(2, text)
     group.confirm(view)
+    group.save(3, "We met.")
     assert "| Tallinn Health Cluster and Filip |" in group.printed(2)
+    assert "| Tallinn Health Cluster and Filip |" in group.printed(3)
 
     view = group.preview(2, text)
     group.confirm(group.edit_item(view, owners=("T0PLAYGROUND.UOTHER",)))
     assert "| Send the logo | Lisbon Health Cluster |" in group.printed(2)
+
+
+def test_one_sentence_can_report_on_two_actions(group):
+    done = "Piet has now finished the table of contents, and the registration page"
+    for ending, expected in {
+        "is live as well.": {1: True, 4: True},
+        "is still waiting for the logo.": {1: True, 4: False},
+    }.items():
+        draft = group.preview(2, f"Present: Anna Tamm\n\n{done} {ending}").draft
+
+        listed = {each.numbers[0]: each.selected for each in draft.to_review}
+        assert {number: listed[number] for number in expected} == expected
+
+
+def test_title_that_begins_like_a_cluster_is_no_task(group):
+    text = "Lisbon logistics SIG, meeting 12 February 2027\nPresent: Anna\n\nWe talked."
+
+    assert not group.preview(2, text).draft.items

@@ -327,6 +327,12 @@ def test_later_meeting_that_the_notes_skip_can_be_cancelled(group):
         "No meeting in March, in April we meet in Porto.": False,
         "No meeting in March, April is in Porto.": False,
         "No meeting in May.": False,
+        "The April meeting is cancelled because of the fair.": True,
+        "The meeting in April has been cancelled.": True,
+        "We skip the April meeting.": True,
+        "The April meeting is not cancelled.": False,
+        "We will not cancel the April meeting.": False,
+        "We may cancel the April meeting.": False,
     }.items():
         preview = shown(group.preview(2, NOTES + text))
         assert ("Cancel M-4" in preview) == is_offered, text

@@ -55,6 +55,9 @@ _ACTION_LISTS = {NotesSection.ACTIONS, NotesSection.REVIEW}
 _DECISION_NUMBER = re.compile(r"^D-?\d[\d./-]*:? ")
 _PUT_TO_VOTE = "^(?:a |the )?motion|resolutions|seconded|^antrag(?=:)"
 _VOTED = f"{vote_words.VOTE}|{vote_words.PROPOSAL}|resolved|carried"
+_GROUP_NAME = re.compile(
+    r"(?i)(?:(?!the |an? )\w+ ){1,3}(?:sig|group|meeting)(?:[,:]| [-\u2013\d]|$)"
+)
 _PLAIN_HEADING = re.compile(r"(?!AOB|Other|Misc)\w+(?: \w+){0,2}")
 _MAX_PARAGRAPH = 2000  # it is read again for each owner beneath it
 _MAX_STATUS_WORDS = 3
@@ -498,6 +501,7 @@ class ItemCollector:
         """Tick "Jo books it by 3 May", and only suggest what is less definite."""
         is_dated = has_owner_and_deadline(sentence, self._reader)
         is_plain = not (self._assembly.is_formal or self._assembly.speaks_german)
+        is_plain = is_plain and not self._is_title(sentence)
         planned = loose.find_task(sentence, self._reader.people) if is_plain else ""
         if planned and not is_commitment:
             sentence = planned
@@ -513,6 +517,10 @@ class ItemCollector:
             self._assigned.append(action)
         else:
             self._guessed_actions.append(replace(action, selected=False))
+
+    def _is_title(self, sentence: str) -> bool:
+        """Whether notes open like "Port logistics SIG", in which "Port" is no owner."""
+        return not self._previous and bool(_GROUP_NAME.match(sentence))
 
     def _add_assigned(self, sentence: str, line: NotesLine) -> bool:
         """Add the tasks of a sentence like "Anna to write it", if Anna is a member."""

@@ -60,8 +60,12 @@ _MEETING_CHANGE = (
     rf"|{_RESCHEDULED} (?:(?!to )\S+ ){{,3}}(?:meeting|mtg)"
 )
 _MONTH = f"(?:{'|'.join(month_name[1:])})"
+_MONTHS = rf"{_MONTH}(?:(?:, {_MONTH})*(?: and | or |/){_MONTH})?\b"
+_MEETING_OF = rf"(?:{_MONTHS} meetings?|meetings? in {_MONTHS})"
 _NO_MEETING_IN = re.compile(
-    rf"(?i)\b{_NO_MEETING} in {_MONTH}(?:(?:, {_MONTH})*(?: and | or |/){_MONTH})?\b"
+    rf"(?i)\b(?:{_NO_MEETING} in {_MONTHS}"
+    rf"|{_MEETING_OF} (?:(?:is|are|ha(?:s|ve) been|will be) )?cancell?ed"
+    rf"|(?:we(?: will)?|(?:agreed|decided) to) (?:skip|cancel) (?:the )?{_MEETING_OF})"
 )
 _AGREED_TO = r"(?:[^:.]{1,80}: )?(?:agreed|decided) (?:not )?to \w+ \S"
 _SPEAKER = re.compile(
@@ -284,7 +288,7 @@ def find_meeting_change(text: str) -> str:
 
 
 def find_skipped_months(text: str) -> list[str]:
-    """Return the months of "No meeting in July and August", if notes end like that."""
+    """Return the months whose meetings notes call off: "No meeting in July"."""
     match = _NO_MEETING_IN.search(find_meeting_change(text))
     return re.findall(_MONTH, match[0].title()) if match else []
 
