@@ -6,25 +6,27 @@ from collections.abc import Sequence
 from bot.domain.meetings import Meeting
 from bot.intents.slots import MONTHS
 
-_MONTH = rf"(?:{'|'.join(MONTHS)})"
-_UP_TO = r"(?: (?:to|until|through) | ?[-\u2013] ?)"
-_ASKING = r"(?:please |let['\u2019]?s |(?:can|could) (?:we|you) (?:please )?)?"
-_MEETINGS = (
-    r"(?:all )?(?:the |our )?(?:(?:monthly|weekly|regular|group|meeting) )?"
-    r"(?:meetings|calls|series)"
-)
+_MONTH = re.compile(rf"(?i)\b(?<!we )(?:{'|'.join(MONTHS)})\b")
+_SEASON = r"(?:summer|winter|christmas|easter|holidays?)"
 _PAUSE = re.compile(
-    rf"(?i){_ASKING}(?:pause|suspend) {_MEETINGS}"
-    r"(?: (?:from|between|until|in|for|during|over) .*|\W*)"
+    r"(?i)(?=.*\b(?:meetings|calls|series)\b).*\b(?:pause|suspend|on hold)\b"
 )
-_BREAK = re.compile(
-    rf"(?i){_ASKING}(?:(?:pause|suspend|skip|cancel|stop) {_MEETINGS}|skip"
-    r"|(?:there (?:are|will be) |we have )?no (?:meetings?|calls?)"
-    r"|we (?:don['\u2019]?t|won['\u2019]?t|do not|will not) meet"
-    r"|(?:summer|winter) break):? (?:(?:in|for|during|over) )?"
-    rf"(?:(?:(?:from )?{_MONTH}{_UP_TO}{_MONTH}|between {_MONTH} and {_MONTH})"
-    rf"|{_MONTH}(?:(?:,|,? (?:and|or|&)) (?:in )?{_MONTH})*)"
-    r"(?: 20\d\d)?(?:,? please)?[ .!?]*"
+_BREAK = re.compile(rf"(?i)\b(?:{_SEASON}|a) (?:break|recess)\b")
+_OUR_BREAK = re.compile(rf"(?i)\b(?:we|let.?s)\b.* {_SEASON} break\b")
+_NO_MEETINGS = re.compile(
+    r"(?i)(?:\b(?:no|not|cancel|stop|skip)|n.t) (?:\w+ ){,4}(?:meetings|calls|series)\b"
+    rf"|(?:\bnot?|n.t) (?:meet|meeting|call)\b|\bskip (?:{'|'.join(MONTHS)})\b"
+)
+_DAY_OF_MONTH = re.compile(r"\b\d\d?(?:st|nd|rd|th)?\b")
+_OWN_ABSENCE = re.compile(
+    r"(?i)\b(?:I(?!\S* (?:would )?(?:like|want|need|suggest|propose)\b)|me|my|s?he"
+    r"|attend|come|join|our cluster|(?<!we )will skip)\b"
+)
+_OTHER_SUBJECT = re.compile(
+    r"(?i)^(?:wh\w+|is|are|do|did)\b"
+    r"|\b(?:remind|notif|agenda|minutes|deci[sd]|action|task|move|vote|poll|wish|[AM]-\d)"
+    r"|\b(?:on|no|before|after) (?:the |a |our )?(?:\w+ )?break\b"
+    r"|(?:not|n.t) (?:cancel|skip|stop|pause|suspend)"
 )
 
 
@@ -33,8 +35,18 @@ def asks_for_break(line: str, upcoming: Sequence[Meeting]) -> bool:
     is_question = line.endswith("?") and not line.lower().startswith(("can", "could"))
     if is_question or not (upcoming and upcoming[0].series_id):
         return False
-    months = [name.title() for name in re.findall(rf"(?i){_MONTH}", line)]
+    if _OWN_ABSENCE.search(line) or _OTHER_SUBJECT.search(line):
+        return False
+    months = [name.title() for name in _MONTH.findall(line)]
+    if (
+        _PAUSE.match(line)
+        or _OUR_BREAK.search(line)
+        or (months and _BREAK.search(line))
+    ):
+        return True
     scheduled = [MONTHS[meeting.starts_local.month - 1] for meeting in upcoming]
     is_one_meeting = len(months) == 1 and scheduled.count(months[0]) == 1
-    is_break = _BREAK.fullmatch(line) and not is_one_meeting
-    return bool(is_break or _PAUSE.fullmatch(line))
+    if is_one_meeting or _DAY_OF_MONTH.search(line):
+        return False
+    has_period = months or re.search(rf"(?i)\b{_SEASON}\b", line)
+    return bool(has_period and _NO_MEETINGS.search(line))

@@ -1,0 +1,82 @@
+"""Requests that are recognised by a few key words. The wordings are model-written."""
+
+from dataclasses import replace
+from datetime import date, datetime
+
+import pytest
+
+from bot.features.registry import HELP, INTENTS
+from bot.intents.catalogue import Catalogue
+from bot.intents.context import Context
+from bot.intents.recognition import recognise
+
+from support.meetings.factories_meetings import make_meeting
+
+CATALOGUE = Catalogue(
+    INTENTS, {name: {"", "new", *HELP.subcommands(name)} for name in HELP.commands}
+)
+CONTEXT = Context(
+    today=date(2027, 1, 7),
+    upcoming=[
+        replace(make_meeting(datetime(2027, month, 9, 10), number=month), series_id=1)  # noqa: DTZ001 - wall time
+        for month in (2, 3, 8)
+    ],
+)
+SERIES = "/meeting reminders"
+ADDRESS = "ingrid@fjordport.example"
+
+
+def offered(text):
+    return [
+        each.invocation.line for each in recognise(text, CATALOGUE, CONTEXT).choices
+    ]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "We'll have a summer break, no meetings in July and August.",
+        "Summer break in August",
+        "We are taking a break from July to September",
+        "There won't be any meetings in July and August, everyone is on holiday",
+        "Let's not meet in July",
+        "I'd like to suspend the monthly meetings",
+        "No calls over the summer",
+        "Please put the series on hold until 1 October",
+        "The group takes a Christmas break in December",
+        "Because of the holidays we won’t meet in July or August.",
+        "can we have a summer break?",
+        "We don't have meetings in July",
+        "We will skip July and August",
+    ],
+)
+def test_break_opens_the_series(text):
+    assert offered(text) == [SERIES]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "We wish you all a relaxing summer break!",
+        "I'm on summer break in August",
+        "I'll skip the meetings in July and August",
+        "no meetings for me in July and August",
+        "Anna is on a break in July and August",
+        "Anna will skip the July and August meetings",
+        "We can't attend the meetings in July and August",
+        "pause from July to September",
+        "pause the meeting reminders in July and August",
+        "Is there a summer break in August?",
+        "why are there no meetings in July and August",
+        "don't cancel the meetings in July and August",
+        "no summer break in August this year",
+        "add a break to the agenda of the March meeting",
+        "cancel the meeting in February, we may meet later",
+        "cancel the meetings on 9 February and 9 March",
+        "Record the decision: no meetings in July and August",
+        "send the report before the summer break in July",
+        "move the February meeting to March, no meeting room is free",
+    ],
+)
+def test_absence_or_other_subject_is_no_break(text):
+    assert SERIES not in offered(text)
