@@ -80,3 +80,46 @@ def test_break_opens_the_series(text):
 )
 def test_absence_or_other_subject_is_no_break(text):
     assert SERIES not in offered(text)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "add Ingrid Solheim {} as a member, she only uses email",
+        "invite Ingrid Solheim ({}), she isn't on Slack",
+        "Ingrid Solheim doesn't use Slack, please add her: {}",
+        "New member: Ingrid Solheim, {}, email only",
+        "Please add our new member Ingrid Solheim, {}",
+        "Can you invite Ingrid Solheim by e-mail? Her address is {}",
+        "Register Ingrid Solheim from Fjord Port as email member, {}",
+        "Add a member from Fjord Port: Ingrid Solheim {}",
+        "I'd like to add {} (Ingrid Solheim) to the group",
+        "add ingrid solheim {} as a member",
+        "Add Dr. Ingrid Solheim as a member, {}, she will come to the next meeting",
+    ],
+)
+@pytest.mark.parametrize("address", [ADDRESS, f"<mailto:{ADDRESS}|{ADDRESS}>"])
+def test_member_on_email_is_added_with_name_and_address(text, address):
+    first, *_ = offered(text.format(address))
+
+    assert first.lower() == f"/sig invite-by-email ingrid solheim {ADDRESS}"
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "invite Ada to the next meeting by email, {}",
+        "add Ada as a guest, she only uses email: {}",
+        "add an action: email {} about the member list",
+        "add my email address {}",
+        "invite a member of parliament, {}",
+        "don't add {} as a member",
+        "did you add {} as a member?",
+        "remove the member {}",
+        "add to the agenda: new member {}",
+        "remind me to invite {} by email",
+        "Anna will invite {} as a member by Friday",
+    ],
+)
+def test_other_request_with_an_address_adds_no_member(text):
+    assert "invite-by-email" not in str(offered(text.format(ADDRESS)))
