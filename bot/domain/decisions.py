@@ -43,14 +43,15 @@ _CLOSES = (
     r"(?:(?:(?:the )?vot(?:e|ing) |it )?closes|(?:the )?vot(?:e|ing) ends"
     r"|(?:the )?(?:closing(?: date| day)?|deadline)(?: is)?|(?:open )?until"
     r"|(?:answers|replies|votes) (?:by|until)|close (?:it|the vote|voting)"
-    r"|(?<=\? )(?:by|ends))"
+    r"|(?<=\? )by|(?<=[?,] )end(?:s|ing))"
 )
 _CLOSING_DAY = re.compile(rf"(?i)(?:[?,] | \(|^vote ){_CLOSES}\b")
 _LAST_CLOSING_DAY = re.compile(
     rf"(?is)(?:(?P<proposal>.*[^\s,;\u2013-])(?P<gap>(?:[,;]| [\u2013-])? \(?))?"
     r"(?<!\bopen )(?<!\bthe )(?<!\bvote )(?<!\bvoting )(?<!\bit )"
     r"(?<!\banswers )(?<!\breplies )(?<!\bvotes )"
-    rf"{_CLOSES}:? (?P<day>[^()]{{1,40}}?)(?:,? please\.?)?\)?"
+    rf"(?P<closes>{_CLOSES}):? (?P<day>[^()]{{1,40}}?)"
+    r"(?:,? (?:at )?(?:noon|midnight|\d\d?(?::\d\d| ?[ap]m))\.?)?(?:,? please\.?)?\)?"
 )
 # In "keep the survey open until Friday", the day is what the vote is about.
 _LASTING = re.compile(r"(?i)\b(?:keep|stay|remain|extend|postpon|delay|wait)")
@@ -248,21 +249,22 @@ def split_method(text: str) -> tuple[DecisionKind | None, str]:
 def split_closing_day(text: str, *, today: date) -> tuple[str, date | None]:
     """Return a vote's text, and the closing day that it ends with.
 
-    The day leaves the text only if punctuation shows that it's no part of the proposal.
+    The day leaves the text only if punctuation or "closing" shows that it's no part of
+    the proposal. An ambiguous day is returned as None, for the user to choose.
     """
     match = _LAST_CLOSING_DAY.fullmatch(text)
     if match is None:
         return text, None
     reading = dates.read(match["day"], dates.DateContext(day=today))
-    if not isinstance(reading, dates.ExactDate):
+    if not isinstance(reading, dates.ExactDate | dates.AmbiguousDate):
         return text, None
-    if match["proposal"] is None:
-        return "", reading.day
-    if match["gap"].strip() or match["proposal"].endswith(("?", ".")):
-        return match["proposal"], reading.day
-    if _LASTING.search(text) or reading.day > today + MAX_VOTING_PERIOD:
+    day = reading.day if isinstance(reading, dates.ExactDate) else None
+    proposal = match["proposal"] or ""
+    if not proposal or match["gap"].strip() or proposal.endswith(("?", ".")):
+        return proposal, day
+    if _LASTING.search(text) or (day and day > today + MAX_VOTING_PERIOD):
         return text, None
-    return text, reading.day
+    return (proposal if match["closes"] == "closing" else text), day
 
 
 def parse_superseded(text: str) -> int | None:
@@ -279,7 +281,7 @@ def parse_superseded(text: str) -> int | None:
     raise InvalidInputError({"supersedes": message})
 
 
-def _is_choice(text: str) -> bool:
+def offers_alternatives(text: str) -> bool:
     """Whether a text offers alternatives, so that nobody can be for or against it."""
     is_list = re.search(_OR, text) and not _STATEMENT.search(text)
     return bool(is_list or _EITHER_OR.search(text)) and not _YES_OR_NO.search(text)
@@ -295,7 +297,7 @@ def validate_proposal(
     """
     form = FormReader({"text": proposal.text, "dissent": proposal.dissent})
     text, dissent = _parse_texts(form)
-    if proposal.kind in BALLOTED and _is_choice(text):
+    if proposal.kind in BALLOTED and offers_alternatives(text):
         form.add_error("text", _ONE_OPTION)
     last = proposal.ends_on
     today = now.astimezone(ZoneInfo(zone)).date()

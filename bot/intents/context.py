@@ -13,7 +13,7 @@ from bot.domain.actions.numbers import may_continue
 from bot.domain.common import folding
 from bot.domain.common.dates import timezones
 from bot.domain.common.text import MENTION
-from bot.domain.decisions import NEW_VOTE, split_closing_day
+from bot.domain.decisions import NEW_VOTE, offers_alternatives, split_closing_day
 from bot.domain.meetings import Meeting
 from bot.domain.scheduling.typed_details import STARTING, read_details
 from bot.domain.whitepaper.sections import comment_after_name, is_whole_paper
@@ -106,7 +106,8 @@ _ABOUT_DATES = (
     r"(?:[,.:?]|$| (?:of|for|to|in|and|we|is|suits|works|until|closing)\b)"
     r"|.*\bmeeting (?:date|day|time|slot)s?\b"
     rf"|(?:\d\d? )?(?:{_DAY_NAME})\W*$"
-    rf"|.*\b(?:{_DAY_NAME}|\d\d?) or (?:on |in )?(?:\d\d? )?(?:{_DAY_NAME})\b"
+    rf"|.*\b(?:{'|'.join(slots.WEEKDAYS)}|\d\d?(?:\w\w)?(?: (?:{_DAY_NAME}))?)"
+    rf" or (?:on |in )?(?:\d\d? )?(?:{_DAY_NAME})\b"
 )
 _CLOSING_DAY = (
     r"(?:(?:open )?until|closing|(?:voting )?closes|deadline)(?: date)?(?: on)?"
@@ -127,10 +128,17 @@ _PUT_TO_VOTE = re.compile(
     r"(?i)(?:(?P<before>.+)[.,] (?:please )?put (?:it|this|that)"
     r"|.*\bput (?!(?:it|this|that) to |.*\bput )(?P<object>.+)) to (?:a|the) vote\b"
 )
-# The tagger would stop at a word such as "vote" or "approved" in the decision itself.
+_WHEN_OR_HOW = (
+    r"(?:yesterday|today|\w+ly"
+    r"|(?:last|this|at|in|during|on(?! the | an? ))(?: \w+){1,3}?)"
+)
+# The tagger would drop a word such as "all" from the decision, or stop at "vote".
 _STATED_DECISION = re.compile(
     r"(?i)(?:(?:please )?(?:(?:record|log|add|note) )?(?:(?:the|a|this|new) )*decision"
-    r"(?::| that)|we (?:have )?(?:decided|agreed) that) (?P<decision>.+?)\.?"
+    rf"(?::| that)|(?:(?!{_VOTE_COUNT.pattern})[^:?]){{,60}}?"
+    rf"\b(?:decided|agreed|record)(?: {_WHEN_OR_HOW}){{,3}}"
+    r"(?: that|(?= (?:all|every|no|only) ))) (?P<decision>.+?)"
+    r"(?:[.,] (?:please|can you|no vote needed)\b[^.]*)?\.?"
 )
 _COMMENT_WORD = (
     r"(?<!the )\b(?:[ck]omm?ent|feedback|remar[kq]|note|opinion|observation|wording"
@@ -439,6 +447,8 @@ def _proposal(line: str) -> str | None:
         return ", ".join(filter(None, vote.group("proposal", "closing")))
     if put := _PUT_TO_VOTE.match(line):
         return put["before"] or put["object"]
+    if line.endswith("?") and ": " in line:
+        return line.partition(": ")[2]
     stated = _STATED_DECISION.fullmatch(line)
     return stated["decision"] if stated else None
 
@@ -496,7 +506,8 @@ def _narrow_intent(intent: Intent, values: Slots) -> str:
     if "{section}" in intent.line and not values["section"]:
         return "/whitepaper outline"
     name = name if values.get("text") else _WITHOUT_TEXT.get(name, name)
-    return _STAND_INS.get(name, name)
+    # A vote is only for or against.
+    return "/sig ask" if "alternatives" in values else _STAND_INS.get(name, name)
 
 
 def _narrow_list(name: str, values: Slots) -> str:
@@ -620,8 +631,11 @@ def _decision_slots(line: str, text: str, context: Context | None) -> Slots:
     }
     if method and context:
         proposal, last_day = split_closing_day(text + closing_day, today=context.today)
-        if proposal and last_day:
-            values |= {"subject": proposal, "last_day": _format_day(last_day)}
+        values["subject"] = proposal.removesuffix(".") or text
+        values["last_day"] = _format_day(last_day) if proposal and last_day else ""
+    if method and offers_alternatives(values["subject"]):
+        until = f" until {values['last_day']}" if values.get("last_day") else ""
+        return {"text": values["subject"] + until, "alternatives": values["subject"]}
     return values
 
 

@@ -363,11 +363,31 @@ def test_pause_that_starts_later_is_offered_from_today(group):
     assert group.bot.values(paused)
 
 
-def test_vote_between_two_places_is_refused_in_the_form(group):
+def test_request_to_vote_between_two_places_opens_a_survey(group):
     chair = group.chair.say(
-        "Please let the members vote on whether we launch in Brussels or in Lyon, "
-        "voting closes on 1 December"
+        "let the members vote: Brussels or Lyon? Voting closes on 1 December"
     ).press("Yes")
+
+    values = read_values(chair.client.view)
+    assert (values["text"], values["until"]) == ("Brussels or Lyon?", "2026-12-01")
+    assert "choices" in values
+
+
+def test_ambiguous_closing_day_is_chosen_in_the_form(group):
+    chair = group.chair.say("can we have a ballot on the fee, closing 03/04").press(
+        "Yes"
+    )
+
+    values = read_values(chair.client.view)
+    assert values["text"].lower() == "the fee"
+    assert not values["ends_on"]
+
+
+def test_vote_between_two_places_is_refused_in_the_form(group):
+    chair = group.chair.type(
+        "/decision written vote whether we launch in Brussels or in Lyon, "
+        "voting closes on 1 December"
+    )
     values = read_values(chair.client.view)
     assert (values["kind"], values["ends_on"]) == ("written_procedure", "2026-12-01")
 

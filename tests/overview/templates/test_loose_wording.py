@@ -83,6 +83,27 @@ def test_absence_or_other_subject_is_no_break(text):
 
 
 @pytest.mark.parametrize(
+    "closing",
+    [
+        ", closing next Friday",
+        " closing next Friday",
+        ", ending next Friday",
+        ", closing next Friday at noon",
+        ", deadline next Friday 17:00",
+        ". Voting closes next Friday.",
+        " (closes Thursday)",
+        ", closing 03/04",
+    ],
+)
+def test_unclear_closing_day_is_left_for_the_form(closing):
+    text = f"can we have a ballot on a 50 euro fee{closing}"
+
+    (choice,) = recognise(text, CATALOGUE, CONTEXT).choices
+
+    assert choice.label == "Start a written vote on “a 50 euro fee”"
+
+
+@pytest.mark.parametrize(
     "text",
     [
         "add Ingrid Solheim {} as a member, she only uses email",
@@ -123,3 +144,57 @@ def test_member_on_email_is_added_with_name_and_address(text, address):
 )
 def test_other_request_with_an_address_adds_no_member(text):
     assert "invite-by-email" not in str(offered(text.format(ADDRESS)))
+
+
+@pytest.mark.parametrize(
+    ("text", "question"),
+    [
+        ("let the members vote: {}", "study trip in June or in September?"),
+        ("let the members vote: {}", "study trip in June or in September"),
+        ("vote: {}", "Ghent, Porto or Lyon?"),
+        ("put {} to a vote", "Ghent or Porto"),
+        ("let's vote on {}", "which logo we use, blue or green"),
+        ("hold a ballot on {}, closing next Friday", "the blue or the green logo"),
+    ],
+)
+def test_vote_between_alternatives_becomes_a_survey(text, question):
+    assert offered(text.format(question)) == [f"/sig ask {question}"]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "start a vote on whether or not we raise the fee",
+        "start a vote: members may pay by card or transfer",
+        "start a vote on the fee, yes or no?",
+        "We decided that members pay by card or transfer",
+    ],
+)
+def test_proposal_may_contain_or(text):
+    assert offered(text)[0].startswith("/decision ")
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "We decided yesterday that {}.",
+        "We decided yesterday {}.",
+        "We agreed last week that {}",
+        "we've decided that {}",
+        "We all agreed that {}",
+        "On 5 January we decided that {}",
+        "The board decided at its last meeting that {}",
+        "We decided unanimously on Tuesday that {}",
+        "Please record that {}",
+        "We decided today that {}, please record this",
+    ],
+)
+def test_stated_decision_keeps_every_word(text):
+    decision = "all our documents will be in English only"
+
+    assert offered(text.format(decision))[0] == f"/decision {decision}"
+
+
+@pytest.mark.parametrize("verb", ["agreed on", "decided to adopt"])
+def test_relative_clause_is_not_the_decision(verb):
+    assert "the logo" in offered(f"We {verb} the logo that Anna proposed")[0]
