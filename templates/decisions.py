@@ -316,7 +316,8 @@ def _cluster_notice(options: DecisionOptions) -> Block | None:
     """Offer to add a cluster on top of the form, which keeps what has been typed."""
     if options.has_voters:
         return None
-    text = "A vote needs at least one confirmed cluster."
+    # The text stays in the form after a cluster has been added.
+    text = "Only confirmed clusters can vote."
     if options.may_add_cluster:
         return section(text, buttons.add_cluster(options.sig_id))
     return section(f"{text} Please ask the chair to add one.")
