@@ -42,10 +42,13 @@ _WITH_ADDRESS = re.compile(r"^([A-ZÀ-Þ-]{2,}), ([\w-]+), \d.*")
 _SEVERAL = "(?=.* (?:and|und|et|en|y) |[^,]*,[^,]*,)"
 _NEXT_CLAUSE = "(?:,? (?:and|but|while)|,) "
 _THEN_ABSENT = f"{_NEXT_CLAUSE}.+ {vocabulary.WERE_ABSENT}"
-# In lower case, since a name such as Ahmed ends like a verb.
-_EARLIER_CLAUSE = re.compile(
-    rf"^.+ (?=[a-z])(?:were|was|are|is|had|sat|{signals.PAST})\b.*?{_NEXT_CLAUSE}"
+_JOINS_NAMES = "|".join(("and|und|et|en|y|of|from", *sorted(vocabulary.NAME_PARTICLES)))
+# Any other word in lower case directly after a name is taken for a verb, too.
+_VERB = (
+    rf" (?=[a-z])(?:were|was|are|is|had|{signals.PAST})\b"
+    rf"|\b[A-ZÀ-Þ]\w* (?!(?:{_JOINS_NAMES})\b)[a-z]"
 )
+_EARLIER_CLAUSE = re.compile(rf"^.*(?:{_VERB})(?![^()]*\)).*?{_NEXT_CLAUSE}")
 _SENTENCES = (
     (NotesSection.PRESENT, rf"(?:.{{0,80}}[,;] )?{vocabulary.PRESENT_WERE}:? (.+)"),
     (
