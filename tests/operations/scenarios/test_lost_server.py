@@ -99,6 +99,7 @@ def test_manual_brings_the_group_back(slack, start, database_url, tmp_path):
     shutil.rmtree(template.parent)
     migrate.replace(database_url, migrate.head(), lambda _: None)
     tick(early := start())
+    assign_role(early.deps.db, CHANNEL, member.id, Role.MEMBER, "EE")
     too_early = propose(slack, "Start afresh")
     wait_for(lambda: too_early.ts in stored.column(early.deps.db, "outbox.ts"))
     member.press(kept, "decision_vote_for")
