@@ -8,13 +8,18 @@ import time
 import urllib.error
 import urllib.request
 from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any
 
 from bot.playground.server import Playground
 
 from support import simulated_time
+
+# Below the range from which the system serves a request for any free port.
+_PORTS = range(10_000, 32_000)
+# Each worker starts in a different place.
+_port_numbers = iter(range(os.getpid() * 211, os.getpid() * 211 + len(_PORTS)))
 
 
 def environment_of(
@@ -32,9 +37,13 @@ def environment_of(
 
 
 def free_port() -> int:
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return int(probe.getsockname()[1])
+    """Return a port that no other test takes before the caller binds it."""
+    for number in _port_numbers:
+        port = _PORTS[number % len(_PORTS)]
+        with suppress(OSError), socket.socket() as probe:
+            probe.bind(("127.0.0.1", port))
+            return port
+    raise RuntimeError("no port is free")
 
 
 @contextmanager

@@ -10,9 +10,10 @@ from bot.domain.email.server import MailServer
 from bot.playground.server import Playground
 from bot.services.meetings import calendars
 
-from support.mail.mail_server import FROM, SmtpHandler, free_port
+from support.mail.mail_server import FROM, SmtpHandler
 from support.meetings.calendar_group import CHANNEL, Clock, make_calendar_group
 from support.meetings.calendar_group import make_worker as a_worker
+from support.processes import free_port
 
 
 @pytest.fixture

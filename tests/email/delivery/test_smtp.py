@@ -26,9 +26,10 @@ from storage.tables import OutboxRow
 from templates.common.notices import delivery_failed
 
 from support.factories import NOW
-from support.mail.mail_server import UNREACHABLE, free_port, hang_up, outbox_states
+from support.mail.mail_server import UNREACHABLE, hang_up, outbox_states
 from support.meetings.calendar_group import in_days
 from support.paths import DATA
+from support.processes import free_port
 
 pytestmark = pytest.mark.extended
 

@@ -15,8 +15,8 @@ from templates.inbox import listing
 
 from support.clocks import Clock, tick
 from support.groups import TEAM
-from support.mail.mail_server import FROM, SmtpHandler, free_port
-from support.processes import wait_for
+from support.mail.mail_server import FROM, SmtpHandler
+from support.processes import free_port, wait_for
 from support.slack.setup_forms import direct_messages_with
 
 pytestmark = pytest.mark.extended

@@ -14,9 +14,9 @@ from bot.services.polls import commands as polls
 
 from support.clocks import Clock, has_due_messages, tick
 from support.groups import TEAM, ensure_cluster
-from support.mail.mail_server import FROM, SmtpHandler, free_port
+from support.mail.mail_server import FROM, SmtpHandler
 from support.mail.web_client import links_in, open_listener, serve_pages, visit
-from support.processes import wait_for
+from support.processes import free_port, wait_for
 from who_may.seed_meetings import POLL_VALUES
 
 CHANNEL = "CSIG"

@@ -3,7 +3,6 @@
 import asyncio
 import email
 import email.policy
-import socket
 from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import cache
@@ -13,6 +12,8 @@ from sqlmodel import select
 from bot.domain.common.outbox import MessageKind
 from bot.domain.email.server import MailServer
 from storage.tables import OutboxRow
+
+from support.processes import free_port
 
 FROM = "group@example.eu"
 
@@ -62,11 +63,6 @@ class SmtpHandler:
 @cache  # long scenarios read the same emails many times
 def _parse(content):
     return email.message_from_bytes(content, policy=email.policy.default)
-
-
-def free_port():
-    with socket.create_server(("127.0.0.1", 0)) as sock:
-        return sock.getsockname()[1]
 
 
 UNREACHABLE = MailServer(host="127.0.0.1", port=free_port(), implicit_tls=False)
