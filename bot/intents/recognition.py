@@ -347,7 +347,7 @@ def _series_break(
         return None
     # This command opens the whole form of the series, with its months to skip.
     invocation = Invocation("/meeting", "reminders", asks_first=True)
-    label = "Open the meeting series, so that you can choose the months to skip"
+    label = "Open the meeting series to choose the months to skip"
     return Recognition(invocation.line, [Choice(invocation, label)])
 
 

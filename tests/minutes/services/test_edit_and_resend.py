@@ -280,3 +280,6 @@ def test_notes_without_a_date_correct_the_minutes_that_they_repeat(group):
     draft = group.preview(None, f"{text}\n\nAction: Piet to book the lab").draft
 
     assert (draft.meeting, draft.must_choose) == (1, False)
+
+    group.group.moment += timedelta(weeks=4)
+    assert group.preview(None, text).draft.must_choose

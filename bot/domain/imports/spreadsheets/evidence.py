@@ -13,6 +13,7 @@ _SAMPLE_LENGTH = 50_000
 _SAMPLE_ROWS = 50
 # One word such as "date" can stand between two commas of any sentence.
 _MIN_KNOWN_HEADINGS = 2
+# A longer cell is a clause that happens to contain such a word.
 _MAX_HEADING_WORDS = 6
 # Notes that contain a small table are still notes, but a table may have a title.
 _MIN_SHARE_OF_TEXT = 0.6

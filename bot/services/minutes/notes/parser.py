@@ -3,7 +3,7 @@
 import uuid
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
-from datetime import date
+from datetime import date, timedelta
 from functools import partial
 from itertools import compress
 
@@ -66,6 +66,8 @@ _MAX_UNRECOGNISED = 30
 _COPIED_MEETINGS = 3
 _MAX_PARTS = 4
 _RESENT_SHARE = 0.75
+# Later, a similar text may be the next meeting's notes, written over the old ones.
+_RESENT_WITHIN = timedelta(weeks=2)
 
 
 def past_meetings(work: UnitOfWork) -> tuple[Meeting, ...]:
@@ -233,7 +235,8 @@ def _with_doubted_date(
 
 def _is_resent(work: UnitOfWork, draft: NotesDraft, meeting: Meeting) -> bool:
     """Whether notes without a date or a number mostly repeat a meeting's minutes."""
-    if draft.stated_on or draft.stated_meeting:
+    is_late = work.today - draft.held_on > _RESENT_WITHIN
+    if draft.stated_on or draft.stated_meeting or is_late:
         return False
     latest = latest_version(minutes_rows.versions(work.session, meeting.id))
     saved = letters_only(latest.body) if latest else ""

@@ -49,6 +49,7 @@ _VERB = (
     rf"|\b[A-ZÀ-Þ]\w* (?!(?:{_JOINS_NAMES})\b)[a-z]"
 )
 _EARLIER_CLAUSE = re.compile(rf"^.*(?:{_VERB})(?![^()]*\)).*?{_NEXT_CLAUSE}")
+_NAMES_THEN_ABSENT = rf"(?:.+; )?(.+?) {vocabulary.WERE_ABSENT}\.?"
 _SENTENCES = (
     (NotesSection.PRESENT, rf"(?:.{{0,80}}[,;] )?{vocabulary.PRESENT_WERE}:? (.+)"),
     (
@@ -60,7 +61,7 @@ _SENTENCES = (
     (NotesSection.PRESENT, r"(.+?),? (?:(?:was )?in|took) the chair\.?"),
     (NotesSection.PRESENT, r"(.+?) joined (?:the meeting )?(?:at|for) item \d+\.?"),
     (NotesSection.ABSENT, rf"{vocabulary.ABSENT_WERE}:? (.+)"),
-    (NotesSection.ABSENT, rf"(?:.+; )?(.+?) {vocabulary.WERE_ABSENT}\.?"),
+    (NotesSection.ABSENT, _NAMES_THEN_ABSENT),
 )
 Attendees = tuple[Attendee, ...]
 
@@ -282,7 +283,7 @@ def _parse_sentences(text: str) -> Iterator[tuple[NotesSection, Attendee]]:
         for section, source in _SENTENCES:
             if match := pattern(source).fullmatch(folded):
                 names = sentence[slice(*match.span(1))]
-                if section is NotesSection.ABSENT and match.start(1) == 0:
+                if source == _NAMES_THEN_ABSENT:
                     names = _EARLIER_CLAUSE.sub("", names)
                 people = parse_list(names)
                 if people and all(map(attendees.is_written_as_name, people)):
