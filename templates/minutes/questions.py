@@ -199,6 +199,14 @@ def _who_came(view: NotesPreview, confirm: ButtonElement) -> Content:
     return _asking("Who came?", details), row(confirm, choose)
 
 
+def _missing_part(item: NotesItem) -> str | None:
+    """Name what a saved item lacks while its first question is open."""
+    question = item.questions[0]
+    if question is Question.OWNER and item.outcome.owners:
+        return f"{_quoted(item.written)} as an owner of"
+    return _MISSING.get(question)
+
+
 def left_out(result: ImportedNotes) -> str:
     """List what was not saved because its question is still open."""
     if not result.unanswered:
@@ -209,7 +217,7 @@ def left_out(result: ImportedNotes) -> str:
     ]
     for item in result.open_items:
         is_saved = item.selected and not item.choices
-        part = _MISSING.get(item.questions[0]) if is_saved else None
+        part = _missing_part(item) if is_saved else None
         lines.append(f"• {part or 'The item'} {_quoted(preview_items.title(item))}")
     lead = f":warning: With {count(result.unanswered, 'question')} open, I've left out:"
     return "\n".join([lead, *truncate_list(lines, _MAX_LEFT_OUT)])

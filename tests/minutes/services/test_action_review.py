@@ -5,6 +5,7 @@ from datetime import date
 import pytest
 
 from bot.services.minutes.notes import answers
+from templates.minutes.questions import left_out
 
 from support.meetings.monthly_minutes import after_first_minutes, owner_of, shown, table
 
@@ -734,7 +735,7 @@ def test_handover_is_not_also_a_new_action(group, line):
 def test_minutes_name_a_second_owner_who_is_not_in_the_group(group):
     text = "Action: Anna and Filip to send the logo"
     view = group.preview(2, text)
-    group.confirm(view)
+    assert "• “Filip” as an owner of “Send the logo”" in left_out(group.confirm(view))
     group.save(3, "We met.")
     assert "| Tallinn Health Cluster and Filip |" in group.printed(2)
     assert "| Tallinn Health Cluster and Filip |" in group.printed(3)
