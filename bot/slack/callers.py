@@ -79,10 +79,12 @@ def caller(args: Args, deps: Deps, *, sig_id: int | None = None) -> Caller:
     except NoGroupError:
         origin = replace(origin, sig_id=_only_joinable(args, deps).id)
         member = None
-    if member is None and member_sync.recheck(deps, args.client, origin):
-        member = members.find(deps.db, origin)
     if member is None:
+        member_sync.recheck(deps, args.client, origin)
         member = members.reactivate(deps.db, deps.clock, origin)
+    if member is None:
+        # The recheck may have restored them, or an event that arrived meanwhile.
+        member = members.find(deps.db, origin)
     if member is None:
         member = _newcomer(args, deps, origin)
     is_first_seen = origin.channel_id == member.sig.channel_id != member.actor.seen_in

@@ -1,6 +1,9 @@
 """Joining the group and `/sig members`, through Slack."""
 
+import traceback
+
 import pytest
+import sqlalchemy as sa
 
 from bot.domain.common.permissions import Role
 from bot.domain.group.clusters import Cluster
@@ -426,3 +429,28 @@ def test_deactivated_chair_notifies_secretariat(slack, convenor, estonia):
     chair = slack.person("UCHAIR")
     assert run_command(slack, chair, "members", "3 people")
     assert len(secretariat.direct_messages()) == 1
+
+
+@pytest.mark.essential
+@pytest.mark.parametrize("step", ["recheck", "reactivate"])
+def test_member_restored_during_a_command_is_no_newcomer(
+    slack, convenor, estonia, step
+):
+    slack.admin.change_user("UMEMBER", deleted=True)
+    slack.wait_until(lambda: count_handled(convenor, "user_change") == 1)
+    # The limit of one recheck a minute leaves the restoration to the event.
+    convenor.deps.rechecked_at["UMEMBER"] = convenor.deps.clock()
+    slack.workspace.users["UMEMBER"].deleted = False
+
+    def restore(_connection):
+        if any(frame.name == step for frame in traceback.extract_stack()):
+            slack.admin.change_user("UMEMBER", deleted=False)
+            slack.wait_until(lambda: count_handled(convenor, "user_change") > 1)
+
+    event = (convenor.deps.db._engine, "engine_connect", restore)
+    sa.event.listen(*event)
+    try:
+        assert run_command(slack, slack.person("UMEMBER"), "members", "3 people")
+    finally:
+        sa.event.remove(*event)
+    assert count_handled(convenor, "user_change") == 2
