@@ -8,14 +8,10 @@ from bot.domain.common.command_lines import is_question
 from bot.domain.common.files.content import is_description
 from bot.domain.scheduling.typed_details import read_details
 from bot.intents.catalogue import UNCLEAR, WAITING, Catalogue
-from bot.intents.context import Context, content_words
-from bot.intents.recognition import (
-    NOT_SUBMITTED,
-    Choice,
-    Invocation,
-    Recognition,
-    recognise,
-)
+from bot.intents.choices import Choice, Invocation, Recognition
+from bot.intents.context import Context
+from bot.intents.free_text import content_words
+from bot.intents.recognition import NOT_SUBMITTED, recognise
 from bot.intents.slots import REFERENCE
 from bot.intents.titles import find_mentioned
 

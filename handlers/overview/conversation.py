@@ -4,23 +4,16 @@ import re
 from dataclasses import replace
 from typing import Any
 
-from bot.domain.common.errors import (
-    ConvenorError,
-    UnavailableError,
-)
+from bot.domain.common.errors import ConvenorError, UnavailableError
 from bot.domain.common.files.content import is_content
 from bot.domain.common.pasting import slack_input
 from bot.domain.common.permissions import Permission
 from bot.domain.common.text import MENTION, decode_slack
 from bot.domain.meetings.views import MeetingFilter
 from bot.intents import catalogue, slots, subjects
+from bot.intents.choices import Invocation, Recognition
 from bot.intents.context import Context
-from bot.intents.recognition import (
-    Invocation,
-    Recognition,
-    has_own_text,
-    recognise,
-)
+from bot.intents.recognition import has_own_text, recognise
 from bot.services.group import members
 from bot.services.meetings import queries as meeting_queries
 from bot.services.overview import home

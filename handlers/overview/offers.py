@@ -8,14 +8,12 @@ from dataclasses import replace
 
 from bot.domain.actions import ActionView
 from bot.domain.actions.lists import ActionFilter
-from bot.domain.common.errors import (
-    ConvenorError,
-)
+from bot.domain.common.errors import ConvenorError
 from bot.domain.common.permissions import Permission
 from bot.domain.common.words import is_query
 from bot.domain.overview.search import RecordKind
+from bot.intents.choices import Invocation, Recognition
 from bot.intents.context import Context
-from bot.intents.recognition import Invocation, Recognition
 from bot.services.actions import queries as action_queries
 from bot.services.overview import search
 from bot.slack.router import Request

@@ -13,7 +13,7 @@ from bot.domain.common.words import is_query
 from bot.domain.group.members import Roster
 from bot.domain.group.models import Sig
 from bot.intents import catalogue
-from bot.intents.recognition import Choice, Invocation, Recognition
+from bot.intents.choices import Choice, Invocation, Recognition
 from templates.common import buttons, forms, menus
 from templates.common.help import Help
 from templates.common.messages import Post, button, paragraph

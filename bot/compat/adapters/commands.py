@@ -15,8 +15,9 @@ from bot.features.base import Feature
 from bot.features.command import Command
 from bot.intents import recognition
 from bot.intents.catalogue import Catalogue, Intent
-from bot.intents.context import Context, Slots, read_slots
-from bot.intents.recognition import Invocation, Recognition
+from bot.intents.choices import Invocation, Recognition
+from bot.intents.context import Context, Slots
+from bot.intents.slot_filling import read_slots
 from bot.slack.router import Router
 from templates.common import buttons
 from templates.common.help import HelpLine

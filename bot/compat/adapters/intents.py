@@ -11,8 +11,8 @@ from typing import NamedTuple
 from bot.domain.group.models import Sig
 from bot.intents import classifier
 from bot.intents.catalogue import UNCLEAR
+from bot.intents.choices import Choice, Invocation, Recognition
 from bot.intents.classifier import Prediction
-from bot.intents.recognition import Choice, Invocation, Recognition
 from templates.common.messages import Post
 from templates.overview.conversation import clarification, confirmation
 

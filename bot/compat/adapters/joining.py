@@ -9,7 +9,7 @@ from bot.domain.common.files.content import ContentSource
 from bot.domain.group.clusters import Cluster
 from bot.domain.group.models import Sig
 from bot.domain.practices import ShortFormAnswers
-from bot.intents.recognition import Invocation
+from bot.intents.choices import Invocation
 from templates.common import buttons, forms
 from templates.common.buttons import start_hint
 from templates.common.expandable import report_changes

@@ -23,7 +23,7 @@ from bot.domain.overview.search import (
 )
 from bot.domain.practices import Practice
 from bot.domain.practices.search import PracticeLabels, ReadableStates
-from bot.intents.recognition import Recognition
+from bot.intents.choices import Recognition
 from bot.services.group.callers import Caller
 from bot.services.overview.search import search
 from storage.common.database import Database, open_database

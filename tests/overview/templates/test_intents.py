@@ -8,7 +8,7 @@ from datetime import date, datetime
 import pytest
 
 from bot.features.registry import HELP, INTENTS
-from bot.intents import classifier
+from bot.intents import classification, classifier
 from bot.intents import recognition as recogniser
 from bot.intents.catalogue import Catalogue
 from bot.intents.context import ClusterName, Context
@@ -551,7 +551,7 @@ def test_only_a_harmless_guess_is_answered(best, second, is_answered):
         classifier.Prediction("off topic", second),
     ]
 
-    assert recogniser._is_fair_guess(predictions, "the group", INTENTS) is is_answered
+    assert classification._is_fair_guess(predictions, "the group", INTENTS) is is_answered
 
 
 def test_choices_have_different_labels():

@@ -1,0 +1,116 @@
+"""Finds the free text in a request, such as a task, a topic or a reason."""
+
+import re
+
+from bot.intents import classifier, slots
+from bot.intents.catalogue import Intent
+from bot.intents.vote_requests import VOTE_COUNT, find_proposal
+
+# The reason or evidence for these runs to the end of the request.
+_WITH_REASON = ("/meeting cancel", "/action cancel", "/action block", "/action done")
+# A reason that comes first must not swallow the request, which names the meeting.
+_REQUEST_TO_CANCEL = re.compile(
+    r"(?:^|[.,;!] )[^.,;!]*"
+    r"\b(?:cancela?r?|call off|ann?ull?(?:a|ar|er?|eer)|absagen)\b.*",
+    re.IGNORECASE,
+)
+_STATEMENTS = (
+    "/action …",
+    "/decision …",
+    "/meeting note …",
+    "/sig ask",
+    "/practice new",
+)
+_LAST_WORDS = re.compile(
+    r"(?: (?!pl|thanks|to |teil|einrei|delen|indien"
+    r"|da |para |à |bitte|svp|stp|por |per |graag)"
+    r"\w+){1,2}(?=[.,;!?]|$)"
+)
+# With a topic, these lists become a search with these filters. The decision that adopts
+# a recommendation gives only its number, so its topic is in the recommendation.
+SEARCHES = {
+    "/decision list": "in:decisions in:recommendations",
+    "/whitepaper recommendations": "in:recommendations",
+}
+# The sentences around a question can hide its topic from the tagger.
+_QUESTION = re.compile(r"([^.!?]+)\?")
+AGENDA_TOPIC = re.compile(
+    r"\b(?:put|add) (?!(?:it|this|that|an?|one|some\w*) )([^\d,:]+?)"
+    r" (?:on|onto|to) (?:the )?(?:next )?agenda\b",
+    re.IGNORECASE,
+)
+_QUOTED = re.compile(r'["“„«] ?([^"“”«»]+?) ?["”“»]')
+_PREPOSITION = re.compile(r"^(?:about|sobre|sur|über|de(?:i|l|gli|ll[aeo])|su[il]) ")
+# Search ignores only English articles, and would look for these.
+_ARTICLE = re.compile(r"^(?:(?:l[aeo]s?|[ei]l|de[mnr]?|die|das|het) |l['\u2019])")
+
+
+def find_free_text(intent: Intent, line: str) -> str:
+    """Return the tagged text, or the quotation that it is part of."""
+    if intent.name == "/decision …" and (proposal := find_proposal(line)) is not None:
+        return proposal
+    text = classifier.tag(line, intent.name, is_required=intent.needs_text)
+    if intent.name in SEARCHES and (question := _QUESTION.search(line)):
+        text = classifier.tag(question[1], intent.name, is_required=False) or text
+    if "search" in intent.name:
+        text = _PREPOSITION.sub("", text)
+    if intent.name in {"/sig contacts …", *SEARCHES}:
+        text = _ARTICLE.sub("", text)
+    if slots.REFERENCE.fullmatch(text) and not intent.needs_text:
+        return ""
+    if (quoted := _QUOTED.search(line)) and text and text in quoted[0]:
+        return quoted[1]
+    label, _, statement = line.partition(": ")
+    if intent.name in _STATEMENTS and text and statement and ":" not in text:
+        # What follows a label such as "new task:" is the text, from its first word.
+        end = statement.find(text) + len(text) if text in statement else None
+        is_owner = label.endswith(text) or content_words(label) == [label.lower()]
+        owner = text if label.endswith(text) else label
+        prefix = f"{owner}: " if is_owner and intent.name == "/action …" else ""
+        text = prefix + statement[:end]
+    text = _extend_text(intent, line, text)
+    if intent.name == "/meeting agenda …":
+        return _whole_topic(line, text)
+    if intent.name == "/meeting cancel":
+        return _REQUEST_TO_CANCEL.sub("", text)
+    return text
+
+
+def _whole_topic(line: str, text: str) -> str:
+    """Return all that is put on the agenda, if the tagger found only part of it."""
+    english = slots.in_english(text)
+    if text in {"of", "for"} or any(
+        day[0] == english for day in slots.find_dates(english)
+    ):
+        return ""  # it names the meeting
+    match = AGENDA_TOPIC.search(line)
+    topic = match[1].removeprefix("the ") if match else ""
+    is_whole = text in topic and not slots.find_duration(slots.in_english(topic))
+    return topic if is_whole else text
+
+
+def content_words(text: str) -> list[str]:
+    """Return the words that training has never seen outside a slot."""
+    frame_words = classifier.model().frame_words
+    return [word for word in classifier.words_of(text) if word not in frame_words]
+
+
+def _extend_text(intent: Intent, line: str, text: str) -> str:
+    """Complete the tagged text where the tagger stopped short."""
+    before, _, rest = line.rpartition(text or "\0")
+    if intent.name == "/action done" and not re.search(r"[,:;.-] $", before):
+        # Evidence is a clause of its own, or a link.
+        return next(iter(slots.URL.findall(line)), "")
+    if intent.name == "/meeting schedule" and not any(map(str.isalpha, text)):
+        return ""
+    if text and intent.name in _WITH_REASON and not slots.REFERENCE.search(rest):
+        return text + rest
+    if intent.name == "/decision …" and (
+        votes := VOTE_COUNT.findall(f"{before} {rest}")
+    ):
+        return f"{text}, {' '.join(votes)}"
+    is_dated = intent.name in {"/action …", "/sig ask"}
+    if text and is_dated and slots.find_dates(slots.in_english(rest)):
+        return text + rest
+    last_words = _LAST_WORDS.match(rest) if intent.name in _STATEMENTS else None
+    return text + last_words[0] if text and last_words else text

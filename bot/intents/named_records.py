@@ -1,0 +1,160 @@
+"""Recognises requests that name an action or another record by its title."""
+
+import re
+
+from bot.domain.actions.numbers import format_numbers
+from bot.intents import own_actions
+from bot.intents.catalogue import OFF_TOPIC, UNCLEAR, WAITING, Catalogue
+from bot.intents.choices import Choice, Invocation, Recognition, choice_for
+from bot.intents.classification import (
+    DONE_BY_TITLE,
+    FACTUAL_QUESTION,
+    REFUSAL,
+    classify_request,
+)
+from bot.intents.context import Context
+from bot.intents.titles import (
+    NamedAction,
+    find_answer,
+    find_named,
+    find_quoted,
+    sharing_most_words,
+)
+
+_BY_TITLE = (
+    *("/action done", "/action show", "/action take", "/action due"),
+    *("/action assign", "/action block", "/action start"),
+    *("/action snooze", "/action cancel"),
+)
+# What a request about an action is taken for when it has no reference.
+_MAY_NAME_ACTION = (
+    *(DONE_BY_TITLE, "/action mine", "/action list", "/sig deadlines"),
+    *("/meeting end", WAITING, OFF_TOPIC),
+)
+# The same for a practice, a recommendation or a decision.
+_MAY_NAME_RECORD = (
+    *("/practice mine", "/practice review", "/sig clusters show"),
+    *(UNCLEAR, OFF_TOPIC),
+)
+_ABOUT_A_RULE = re.compile(
+    r"\b(?:allowed|permitted|entitled|obliged|mandatory|must|limit|rule)\b",
+    re.IGNORECASE,
+)
+
+
+def recognise_own_action(
+    line: str, recognition: Recognition, catalogue: Catalogue, context: Context
+) -> Recognition | None:
+    """Recognise an owner's report on their action; if it is unclear which, list all."""
+    is_unclear = not (
+        recognition.is_sure
+        or recognise_named_action(line, recognition, catalogue, context)
+    )
+    report = own_actions.read_report(line, context.own_actions, is_unclear=is_unclear)
+    if report is None or "/action" not in catalogue.commands:
+        return None
+    ref, *others = report.refs
+    best = sharing_most_words(
+        line,
+        {**context.own_actions, **context.managed_actions, **context.other_actions},
+    )
+    if best and set(best).isdisjoint(report.refs):  # someone else's fits better
+        return None
+    if others:
+        name = "/action mine"
+        return Recognition(name, [choice_for(name, "", catalogue, context)])
+    has_date = report.intent in {own_actions.DUE, own_actions.SNOOZE}
+    request = f"{ref} {line}" if has_date else ref
+    choice = choice_for(report.intent, request, catalogue, context)
+    if owner := report.new_owner:
+        invocation = Invocation("/action", f"assign {ref} {owner}", asks_first=True)
+        choice = Choice(invocation, f"Assign {ref} to {owner}")
+    return _with_title(
+        report.intent, choice, NamedAction(ref, context.own_actions[ref], request)
+    )
+
+
+def recognise_named_action(
+    line: str, recognition: Recognition, catalogue: Catalogue, context: Context
+) -> Recognition | None:
+    """Recognise a request that names an action by its title; list any that tie."""
+    own = find_named(line, context.own_actions)
+    finishable = own or find_named(line, context.managed_actions)
+    single = finishable or find_named(line, context.other_actions)
+    named = single or _one_of_several(line, context)
+    if named is None:
+        return None
+    changes_meeting = recognition.intent in {"/meeting move", "/meeting cancel"}
+    is_misread = changes_meeting and not _names_meeting(line, context)
+    may_name = is_misread or recognition.intent in _MAY_NAME_ACTION
+    if recognition.is_sure and not may_name:
+        return None
+    # With its reference in place of its title, the wording is clearer.
+    is_done = recognition.intent == DONE_BY_TITLE
+    name = (
+        "/action done"
+        if is_done
+        else classify_request(named.line, catalogue, context).intent
+    )
+    is_report = not line.endswith("?") and not REFUSAL.search(line)
+    if name == "/action done" and not (finishable and is_report):
+        name = "/action show"
+    is_doubtful = named.is_vague and recognition.is_sure and name != "/action done"
+    if name not in _BY_TITLE or is_doubtful:
+        return None
+    if single is None:
+        name = "/action list"
+        return Recognition(name, [choice_for(name, "", catalogue, context)])
+    request = named.ref if name == "/action done" else named.line
+    return _with_title(name, choice_for(name, request, catalogue, context), named)
+
+
+def _one_of_several(line: str, context: Context) -> NamedAction | None:
+    """Return the first of the actions that fit a request equally well."""
+    titles = {**context.managed_actions, **context.other_actions}
+    refs = sharing_most_words(line, titles)
+    return find_named(line, {refs[0]: titles[refs[0]]}) if refs[1:] else None
+
+
+def for_all_copies(choice: Choice, context: Context) -> Choice:
+    """Extend a change to one cluster's copy of an action to all the open copies."""
+    invocation = choice.invocation
+    change = re.match(r"/action (?:done|cancel|due) (A-\d+)", invocation.line)
+    if change is None or change[1] not in context.copies:
+        return choice
+    refs = format_numbers(context.copies[change[1]])
+    about = invocation.about.replace(change[1], refs, 1)
+    label = choice.label.replace(change[1], refs, 1)
+    return Choice(invocation._replace(about=about), label)
+
+
+def _names_meeting(line: str, context: Context) -> bool:
+    """Whether a request says "meeting", or quotes the title of one."""
+    titles = {meeting.ref: meeting.title for meeting in context.upcoming}
+    return bool(re.search(r"\b(?:meeting|call)\b", line) or find_quoted(line, titles))
+
+
+def recognise_named_record(
+    line: str, recognition: Recognition, catalogue: Catalogue, context: Context
+) -> Recognition | None:
+    """Recognise a request that quotes a title, or that a decision answers."""
+    is_about_rule = FACTUAL_QUESTION.fullmatch(line) and _ABOUT_A_RULE.search(line)
+    may_name = recognition.intent in _MAY_NAME_RECORD
+    if not (context.similar_titles and (may_name or is_about_rule)):
+        return None
+    titles = context.similar_titles(line)
+    decisions = {ref: text for ref, text in titles.items() if ref[0] == "D"}
+    others = {ref: title for ref, title in titles.items() if ref not in decisions}
+    if is_about_rule and (named := find_answer(line, decisions)):
+        reworded = classify_request(named.ref, catalogue, context)
+    elif may_name and (named := find_quoted(line, others)):
+        reworded = classify_request(named.line, catalogue, context)
+    else:
+        return None
+    if not reworded.is_sure or reworded.intent.endswith("…"):
+        return None
+    return _with_title(reworded.intent, reworded.choices[0], named)
+
+
+def _with_title(name: str, choice: Choice, named: NamedAction) -> Recognition:
+    return Recognition(name, [choice.with_title(named)])
