@@ -5,6 +5,7 @@ import re
 from collections.abc import Collection, Iterator
 
 from bot.domain.common.folding import fold_aligned
+from bot.domain.common.personal_data.contact_details import contact_details
 from bot.domain.meetings import Meeting
 from bot.domain.minutes.edits import attendance_of
 from bot.domain.minutes.notes import vocabulary
@@ -20,8 +21,11 @@ _GREETING = re.compile(
 )
 _SIGNATURE = (
     rf"\n{vocabulary.SIGN_OFF},?(?: *\n(?P<name>[a-z]+(?:[ -][a-z]+)?))?"
-    r" *(?=\n*$|\n+## )"
+    r"(?P<details>(?: *\n+(?!#).{1,80}){,8}?) *(?=\n*$|\n+## )"
 )
+# Unlike a job title or an address, these may say something.
+_STATEMENT = re.compile(r"(?m)^\W*PS|^\W*P\.S|[a-z]{3}[.?!] *$|[AD]-\d|(?: [a-z]+){3}")
+_COURTESY = re.compile(r"^(?:thanks?|many|here|please|below|as|the|we)(?= )")
 _NUMBERED = re.compile(r"\d{1,2}[.)] ")
 # A recap that has lost its bullets: "Grid Fees: They rose."
 _LABELLED = re.compile(r"[A-Z][\w -]{2,50}: [A-Z].*\.")
@@ -55,18 +59,26 @@ def with_layout(text: str, meeting: Meeting) -> str:
         agenda = {item.title.casefold() for item in meeting.agenda}
         lines = [*_with_headings(lines, agenda | OTHER_BUSINESS)]
     notes = re.sub(r" *\n{2,}", "\n\n", "\n".join(lines)).strip()
+    # After "Dear all,", some people go on in lower case.
+    notes = _COURTESY.sub(lambda word: word[0].capitalize(), notes)
     return head + separator + notes if notes else head
 
 
 def _without_signature(notes: str) -> str:
-    """Remove "Kind regards" and a name from the end of notes."""
+    """Remove "Kind regards", a name and contact details from the end of notes."""
     end = vocabulary.pattern(_SIGNATURE).search(fold_aligned(notes))
     if end is None:
         return notes
     name = notes[end.start("name") : end.end("name")]
-    if name and not name.istitle():
+    details = notes[end.start("details") : end.end("details")]
+    if (name and not name.istitle()) or (details and not _are_contacts(details)):
         return notes
     return notes[: end.start()] + notes[end.end() :]
+
+
+def _are_contacts(lines: str) -> bool:
+    """Whether the lines below a name only say how to reach the sender."""
+    return bool(contact_details(html.unescape(lines))) and not _STATEMENT.search(lines)
 
 
 def _is_title(line: str, known: set[str]) -> bool:

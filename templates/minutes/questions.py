@@ -47,7 +47,8 @@ def about_item(view: NotesPreview, index: int, item: NotesItem) -> Content:
     """Ask the first open question about an item."""
     controls = list(_controls(view, index, item))
     question = item_question(view, item)
-    if not (item.choices or item.candidates) and item.questions[0] is Question.OWNER:
+    has_choice = item.choices or item.candidates or item.outcome.owners
+    if not has_choice and item.questions[0] is Question.OWNER:
         question += f"\n{UNLISTED_OWNER}"
     return (
         question,
@@ -64,6 +65,9 @@ def item_question(view: NotesPreview, item: NotesItem) -> str:
     match item.questions[0]:
         case Question.STATUS:
             return _asking("Is this finished?", f"{title}: {_quoted(item.remark)}")
+        case Question.OWNER if item.written and item.outcome.owners:
+            owners = preview_items.names(view, item.outcome.owners)
+            return _asking(f"Who is {_quoted(item.written)}?", f"{title} · {owners}")
         case Question.OWNER if item.written:
             return _asking(f"Who is {_quoted(item.written)}?", title)
         case Question.OWNER:

@@ -49,6 +49,7 @@ _FOR_ALL = {Progress.OPEN, Progress.PROBABLY_DROPPED}
 _PROBABLE = {Progress.PROBABLY_DONE, Progress.PROBABLY_DROPPED}
 _LABEL = re.compile(r"(\w+(?: \w+){1,3}): ")
 _NEXT_SUBJECT = re.compile(r"(?<=,) (?=and (?:the |[A-ZÀ-Þ]\w))")
+_NAME_AND_VERB = rf"[A-ZÀ-Þ]\w+ (?:has|{signals.PAST})\b"
 _TOPIC_END = re.compile(r"[:,] | ->? ")
 # Dates and numbers say nothing about the subject, and "not" has the stem of "note".
 _NO_SUBJECT = re.compile(
@@ -182,6 +183,8 @@ def _read_lines(
 def _clauses_of(sentence: str) -> list[str]:
     """Split a sentence that joins two reports, each with its own subject."""
     clauses = _NEXT_SUBJECT.split(sentence)
+    if not clauses[1:] and re.match(_NAME_AND_VERB, sentence):
+        clauses = re.split(f" (?=and {_NAME_AND_VERB})", sentence)
     return clauses if all(map(states_progress, clauses)) else [sentence]
 
 

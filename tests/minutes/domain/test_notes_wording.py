@@ -271,3 +271,24 @@ def test_shared_link_does_not_make_two_decisions_one():
         f"## Decisions\n- The fee is dropped, see {link}"
     )
     assert len(ticked_decisions(text)) == 2
+
+
+@pytest.mark.parametrize(
+    "absence",
+    [
+        "Eva sent apologies because of a trade fair",
+        "Eva was excused due to illness",
+        "Eva couldn't come, she is in Riga with Tom",
+        "Eva sent her apologies (trade fair)",
+    ],
+)
+@pytest.mark.parametrize("joint", [", ", ". "])
+def test_absence_may_have_a_reason(joint, absence):
+    notes = parse(f"Anna, Piet and Jo were there{joint}{absence}.")
+
+    assert names(notes.present) == ["Anna", "Piet", "Jo"]
+    assert names(notes.absent) == ["Eva"]
+
+
+def test_apology_for_something_else_is_no_absence():
+    assert not parse("Eva sent apologies for the late report.").absent

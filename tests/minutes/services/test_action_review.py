@@ -200,7 +200,7 @@ def test_loosely_worded_task_of_a_member_is_offered(group):
         "Piet sent the slides for next meeting.": [],
         "New:\n- flyer for the fair - Piet, 28 April": [True],
         "- talk at the fair - Piet, 3 February": [],
-        "Piet checks if the centre can pay. He knows somebody.": [False],
+        "Piet checks if the centre can pay. He knows somebody.": [True],
         "Piet presents the results.": [],
         "Piet is going to set up the form.": [True],
         "I need to contact the embassy.": [True],
@@ -328,8 +328,9 @@ def test_sentence_in_the_present_tense_is_offered_unless_it_only_tells(group):
     }
     for text, titles in cases.items():
         draft = group.preview(2, f"Present: Anna Tamm\n\n{text}").draft
-        assert [item.text for item in draft.items if item.is_untouched] == titles, text
-        assert not any(item.selected for item in draft.items), text
+        assert [
+            item.text for item in draft.items if item.is_untouched or item.selected
+        ] == titles, text
 
 
 def test_two_people_in_one_sentence_get_a_task_each(group):
@@ -761,3 +762,48 @@ def test_title_that_begins_like_a_cluster_is_no_task(group):
     text = "Lisbon logistics SIG, meeting 12 February 2027\nPresent: Anna\n\nWe talked."
 
     assert not group.preview(2, text).draft.items
+
+
+def test_two_reports_need_no_comma_between_them(group):
+    text = "Piet has made the registration page and Anna booked the Zoom licence."
+    draft = group.preview(2, f"Present: Anna Tamm\n\n{text}").draft
+
+    reports = {
+        each.numbers[0]: each.report for each in draft.to_review if each.selected
+    }
+    assert reports.keys() == {3, 4}
+    assert "Zoom" not in reports[4]
+
+
+@pytest.mark.parametrize(
+    "head", ["Present: Anna", "Present: Anna\nApologies: Piet\nAOB"]
+)
+def test_plain_tasks_and_decisions_start_ticked(group, head):
+    cases = {
+        "Piet checks if we can visit the factory.": True,
+        "Anna takes the financing part, first outline for the May meeting.": True,
+        "Everybody should send one photo by 26 March.": True,
+        "Anna and Mr Berg from the energy agency will plan a fair by 3 May.": True,
+        "Long debate. Agreed that the data stays with each company.": True,
+        "We took the decision to start with cardiology.": True,
+        "Piet procures a banner.": False,
+        "In case it rains, Piet orders a tent.": False,
+        "From now on, we meet online.": False,
+    }
+    for line, is_ticked in cases.items():
+        items = group.preview(2, f"{head}\n\n{line}").draft.items
+
+        assert [item.selected for item in items] == [is_ticked], line
+
+
+def test_agreement_on_an_opinion_is_not_ticked(group):
+    text = "Present: Anna\n\nLong debate. Agreed that the fair was a success."
+
+    assert not [item for item in group.preview(2, text).draft.items if item.selected]
+
+
+def test_question_about_a_second_owner_names_the_first(group):
+    text = shown(group.preview(2, "Action: Anna and Marek to send the logo"))
+
+    assert "Who is “Marek”?*\\nSend the logo · " in text
+    assert "without one" not in text

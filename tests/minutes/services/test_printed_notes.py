@@ -35,8 +35,24 @@ def test_greeting_and_signature_of_an_email_are_not_printed(group):
     assert "Zora" not in text.partition("## Notes")[2]
 
 
+def test_contact_details_in_a_signature_are_not_printed(group):
+    signature = "Zora\n\nZora Quill\nCluster Manager | North Bay\nTel. +49 40 555 0123"
+    text = printed(group, f"Dear all,\n\nthanks for coming.\n\nRegards,\n{signature}")
+
+    assert text.split("## Notes\n\n")[1].startswith("Thanks for coming.\n\n## ")
+
+
 @pytest.mark.parametrize(
-    "ending", ["Zora\nThe room is booked.", "Room 4", "Slides follow", "PS"]
+    "ending",
+    [
+        "Zora\nThe room is booked.",
+        "Room 4",
+        "Slides follow",
+        "PS",
+        "Zora\nRoom 4",
+        "Zora\nTel. +49 40 555 0123\nPS Room 4",
+        "Zora\nThe caterer has the number +49 40 555 0123",
+    ],
 )
 def test_text_below_a_signature_stays(group, ending):
     text = printed(group, f"It rained.\n\nBest\n{ending}")

@@ -13,6 +13,10 @@ _TITLE_LINES = 10
 _TITLE_WIDTH = 150
 _GERMAN = re.compile(r" (?:und|die|das|ist|nicht|einen?) ")
 _ENGLISH = re.compile(r" (?:and|the|is|not|to) ")
+# A chair's own notes often have these signs of formal minutes, too.
+_EVERYDAY_SIGNS = frozenset(
+    {"apologies", "aob", "other business", "minutes of", "previous minutes"}
+)
 _ADVERBS = (
     r"\b(?:(?!assembly|previously|recently|subsequently|july)\w+ly|also|then|now"
     r"|therefore|further|however|thus|hereby|present|ha(?:s|ve))\b,? "
@@ -59,6 +63,7 @@ class Assembly:
     is_formal: bool = False
     names: frozenset[str] = frozenset()
     speaks_german: bool = False
+    has_only_everyday_signs: bool = False
 
     @classmethod
     def of(cls, lines: Sequence[str], present: Sequence[str]) -> "Assembly":
@@ -71,7 +76,18 @@ class Assembly:
         # A recap may mention a treasurer and a quorum, but it has no attendance list.
         is_formal = len(signs) > (1 if present else 2)
         speaks_german = len(_GERMAN.findall(text)) > len(_ENGLISH.findall(text))
-        return cls(fold_aligned(title), is_formal, names, speaks_german)
+        return cls(
+            fold_aligned(title),
+            is_formal,
+            names,
+            speaks_german,
+            has_only_everyday_signs=signs <= _EVERYDAY_SIGNS,
+        )
+
+    @property
+    def may_be_casual(self) -> bool:
+        """Whether tasks and decisions may be worded like "Jo books the room"."""
+        return self.has_only_everyday_signs or not self.is_formal
 
     def is_other_body(self, sentence: str) -> bool:
         """Whether a body that the title does not name decides: "the County Council"."""

@@ -25,7 +25,7 @@ _DEADLINE = "by|before|until|till|deadline|due"
 _BY_NEXT_MEETING = f"(?:{_DEADLINE}|for) (?:the )?next (?:meeting|call|time)"
 _OWNER_AND_DATE = re.compile(r" [\u2013-] [A-ZÀ-Þ][\w /&]{1,40}, \d[^,]{1,20}$")
 _DATE_IN_BRACKETS = re.compile(r"\(\d[^()]{1,20}\)\W*$")
-_HEDGE = f"{vocabulary.HEDGE}|can|could|would|should|may(?= [a-z])|not"
+_HEDGE = f"{vocabulary.HEDGE}|can|could|would|(?<!the )(?<!in )may(?= [a-z])|not"
 _NO_TASK = "is|are|was|were|said|says|told|thinks"
 _MAX_SENTENCES = 30
 # "Jo offered to help" and "Jo will look into this" need the sentence before them.

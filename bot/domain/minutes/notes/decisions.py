@@ -451,7 +451,7 @@ class DecisionCollector:
         self._stated[-1] = number, decision
 
     def _guess(self, sentence: str, *, is_review: bool) -> None:
-        is_informal = not (is_review or self._assembly.is_formal)
+        is_informal = self._assembly.may_be_casual and not is_review
         if is_informal and prose.is_clear_decision(sentence):
             if len(self._clear) < MAX_ITEMS:
                 text = as_sentence(sentence)

@@ -63,6 +63,7 @@ _MAX_PARAGRAPH = 2000  # it is read again for each owner beneath it
 _MAX_STATUS_WORDS = 3
 _NEW_DEADLINE = rf"\b(?:{vocabulary.DUE} ?:?|(?:forward|over) (?:to|until)(?= \d)) "
 _BEFORE_DEADLINE = f"{vocabulary.DUE}|by|before|until|for"
+_CONDITION = f"^(?:if|unless|in case|{vocabulary.HEDGE})"
 _OLD_ACTION = rf"{vocabulary.ACTION}\b"
 
 
@@ -498,9 +499,10 @@ class ItemCollector:
     def _add_loose_task(
         self, sentence: str, line: NotesLine, *, is_commitment: bool
     ) -> None:
-        """Tick "Jo books it by 3 May", and only suggest what is less definite."""
+        """Tick "Jo books the room", and only suggest what is less definite."""
         is_dated = has_owner_and_deadline(sentence, self._reader)
-        is_plain = not (self._assembly.is_formal or self._assembly.speaks_german)
+        is_conditional = vocabulary.mentions(_CONDITION, sentence)
+        is_plain = self._assembly.may_be_casual and not self._assembly.speaks_german
         is_plain = is_plain and not self._is_title(sentence)
         planned = loose.find_task(sentence, self._reader.people) if is_plain else ""
         if planned and not is_commitment:
@@ -510,10 +512,15 @@ class ItemCollector:
             return
         action = with_topic(self._reader.read(sentence), self._topic_of(line))
         is_doubtful = (
-            line.is_struck or is_hedged(sentence) or self._assigned[MAX_ITEMS:]
+            line.is_struck
+            or is_conditional
+            or is_hedged(sentence)
+            or self._assigned[MAX_ITEMS:]
         )
         is_task = starts_with_verb(action.text) or ends_with_owner_and_date(sentence)
-        if is_dated and (is_task or sentence == planned) and not is_doubtful:
+        # Any two of a deadline, a known verb and a member as the subject will do.
+        signs = (is_dated, is_task, sentence == planned and bool(action.owners))
+        if sum(signs) > 1 and not is_doubtful:
             self._assigned.append(action)
         else:
             self._guessed_actions.append(replace(action, selected=False))

@@ -36,6 +36,7 @@ _FIRST_PERSON = re.compile(
 _AND_I = re.compile(r"(?<= and )I(?: will|['\u2019]ll)(?= )")
 _ME = re.compile(r"(?<=[a-z] )me(?![\w-])")
 _MYSELF = re.compile(r"(?:^|(?<=, )|(?<= and ))(?:[Mm]e|[Mm]yself)(?=$|, | and )")
+_EMPLOYER = re.compile(r" from the [\w-]+(?: [\w-]+){,2}$")
 _MAX_NAME_WORDS = 5
 
 
@@ -151,6 +152,8 @@ class NameRecogniser:
         owners = split_owners(text)
         if owners[1:] and self._is_in_group(text):
             return (text,)  # "Health & Care Cluster"
+        if owners[1:] and not is_certain and self._is_in_group(owners[0]):
+            owners = tuple(_EMPLOYER.sub("", owner) for owner in owners)
         return owners if is_certain or all(map(self._is_name, owners)) else ()
 
     def leading(self, text: str) -> tuple[tuple[str, ...], str]:

@@ -27,7 +27,7 @@ _OPENING = (
 _GROUP_DECIDES = (
     rf"{_OPENING}(?P<subject>{vocabulary.GROUP})(?: \w+ed .{{1,300}}? and)?"
     r"(?: has| have| also| then| unanimously| ultimately| therefore| all)* "
-    r"(?:(?P<firm>(?:decided|resolved|voted) (?:to|not|that|on|against)"
+    r"(?:(?P<firm>(?:decided|resolved|voted|took the decision) (?:to|not|that|on|against)"
     r"|approved|adopted|settled on)"
     r"|agreed (?:(?P<to>to|not to)|that|on)|(?<=we )agreed) (?P<rest>.+)"
 )
@@ -40,6 +40,7 @@ _IMPERSONAL = (
     rf"|(?:suggested|proposed) .{{1,200}}? and {vocabulary.GROUP} agreed(?=\.?$)"
     r"|(?:^|so )we(?:'ll| will)? go (?:for|with)"
     r"|^also agreed(?= that| to)"
+    rf"|^(?:agreed|decided)(?= that (?!.*\b{vocabulary.OPINION}\b))"
     r"|(?<=\w - )(?:approved|agreed)(?=\.?$))\b"
 )
 _AGREED_OPINION = rf" (?:that )?(?:this|it) (?:(?:is|would be) )?{vocabulary.OPINION}\b"

@@ -161,7 +161,7 @@ ABSENT_WERE = _any("""apologies(?: for absence)?(?: were| ha(?:d|ve) been)?
     (?:waren|war), afwezig (?:waren|was)""")
 WERE_ABSENT = _any("""(?:sent|sends?|gave) (?:his |her |their )?(?:apologies|regrets),
     (?:(?:were|was|are|is) )?(?:absent|excused),
-    (?:could not|couldn't) (?:attend|join|make it),
+    (?:could not|couldn't) (?:attend|join|come|make it),
     etai(?:en)?t excusee?s?, (?:waren|war) entschuldigt, (?:waren|was) afwezig""")
 MYSELF = _any("i, me, myself, moi, moi-meme, ich, ik, ikzelf, yo")
 HONORIFIC = _any("""mrs?, ms, miss, mx, drs?, prof(?:essor)?, rev(?:d|erend)?, sir,

@@ -41,7 +41,9 @@ _UNMARKED = frozenset({"", "-", "N", "A", "No"})
 _WITH_ADDRESS = re.compile(r"^([A-ZÀ-Þ-]{2,}), ([\w-]+), \d.*")
 _SEVERAL = "(?=.* (?:and|und|et|en|y) |[^,]*,[^,]*,)"
 _NEXT_CLAUSE = "(?:,? (?:and|but|while)|,) "
-_THEN_ABSENT = f"{_NEXT_CLAUSE}.+ {vocabulary.WERE_ABSENT}"
+_REASON = r"(?:,? (?:because|due to|owing to|(?:as |since )?(?:s?he|they))\b.*| \(.*)?"
+_WERE_ABSENT = vocabulary.WERE_ABSENT + _REASON
+_THEN_ABSENT = f"{_NEXT_CLAUSE}.+ {_WERE_ABSENT}"
 _JOINS_NAMES = "|".join(("and|und|et|en|y|of|from", *sorted(vocabulary.NAME_PARTICLES)))
 # Any other word in lower case directly after a name is taken for a verb, too.
 _VERB = (
@@ -49,7 +51,7 @@ _VERB = (
     rf"|\b[A-ZÀ-Þ]\w* (?!(?:{_JOINS_NAMES})\b)[a-z]"
 )
 _EARLIER_CLAUSE = re.compile(rf"^.*(?:{_VERB})(?![^()]*\)).*?{_NEXT_CLAUSE}")
-_NAMES_THEN_ABSENT = rf"(?:.+; )?(.+?) {vocabulary.WERE_ABSENT}\.?"
+_NAMES_THEN_ABSENT = rf"(?:.+; )?(.+?) {_WERE_ABSENT}\.?"
 _SENTENCES = (
     (NotesSection.PRESENT, rf"(?:.{{0,80}}[,;] )?{vocabulary.PRESENT_WERE}:? (.+)"),
     (
