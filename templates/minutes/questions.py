@@ -65,10 +65,9 @@ def item_question(view: NotesPreview, item: NotesItem) -> str:
     match item.questions[0]:
         case Question.STATUS:
             return _asking("Is this finished?", f"{title}: {_quoted(item.remark)}")
-        case Question.OWNER if item.written and item.outcome.owners:
-            owners = preview_items.names(view, item.outcome.owners)
-            return _asking(f"Who is {_quoted(item.written)}?", f"{title} · {owners}")
         case Question.OWNER if item.written:
+            if item.outcome.owners:
+                title += f" · {preview_items.names(view, item.outcome.owners)}"
             return _asking(f"Who is {_quoted(item.written)}?", title)
         case Question.OWNER:
             return _asking(

@@ -27,7 +27,8 @@ _OPENING = (
 _GROUP_DECIDES = (
     rf"{_OPENING}(?P<subject>{vocabulary.GROUP})(?: \w+ed .{{1,300}}? and)?"
     r"(?: has| have| also| then| unanimously| ultimately| therefore| all)* "
-    r"(?:(?P<firm>(?:decided|resolved|voted|took the decision) (?:to|not|that|on|against)"
+    r"(?:(?P<firm>(?:decided|resolved|voted|took the decision)"
+    r" (?:to|not|that|on|against)"
     r"|approved|adopted|settled on)"
     r"|agreed (?:(?P<to>to|not to)|that|on)|(?<=we )agreed) (?P<rest>.+)"
 )
