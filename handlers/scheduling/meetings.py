@@ -17,7 +17,11 @@ from bot.domain.scheduling.planning import (
     meeting_form_values,
     recurrence_form_values,
 )
-from bot.domain.scheduling.typed_details import read_details, read_lead_times
+from bot.domain.scheduling.typed_details import (
+    read_details,
+    read_lead_times,
+    read_skipped_months,
+)
 from bot.domain.scheduling.views import MeetingChange, SeenVersions
 from bot.services.actions import queries as action_queries
 from bot.services.meetings import queries as meeting_queries
@@ -169,7 +173,7 @@ def _split_name(text: str, joiner: str) -> tuple[str, str]:
 
 
 def reminders_command(request: Request, text: str) -> None:
-    """Open the form of a meeting's series, with the reminders that were typed."""
+    """Open the form of a meeting's series, with typed reminders or months to skip."""
     name, when = split_reference(text)
     editable = request.read(scheduling_commands.editable, text=name)
     if editable.series is None:
@@ -178,11 +182,13 @@ def reminders_command(request: Request, text: str) -> None:
     values |= recurrence_form_values(editable.series)
     lead_times = read_lead_times(when)
     values["reminders"] = lead_times or values["reminders"]
+    skipped = read_skipped_months(when)
+    values["skip_months"] = (*dict.fromkeys((*values["skip_months"], *skipped)),)
     state = _form_state(request, editable)
     state = replace(state, scope=SeriesScope.FOLLOWING, typed=values)
     # Not collapsed, which would hide the reminders.
     open_view(request.args, scheduling_modals.series_modal(state))
-    request.report_unused("" if lead_times else when)
+    request.report_unused("" if lead_times or skipped else when)
 
 
 def _submit_edit(request: Request) -> Post | View:

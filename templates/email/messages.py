@@ -116,9 +116,9 @@ def series_email(
     elif first := dates.rescheduled_from:
         prefix = "New dates"
         own = [each for each in dates.meetings if each.series_id == first.series_id]
-        change = f"The series has been rescheduled from {first.ref} onwards."
+        change = f"The series has a new schedule from {first.ref} onwards."
         if own[-1] != dates.meetings[-1]:  # a later part has a rule of its own
-            change = f"Rescheduled: {', '.join(each.ref for each in own)}."
+            change = f"New schedule for {', '.join(each.ref for each in own)}."
         lines += ["", normalise(f"{change} {first.note or ''}")]
     body = "\n".join([*lines, *_series_lines(dates)]) + "\n"
     subject = f"{prefix}: {dates.title}"

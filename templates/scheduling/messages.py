@@ -86,7 +86,7 @@ def series(notice: SeriesAnnouncement) -> Post:
     """Announce a new or rescheduled series."""
     title = mrkdwn(notice.series.title)
     replaced = notice.series.replaces_id
-    verb = "has been rescheduled" if replaced else "has been scheduled"
+    verb = "has a new schedule" if replaced else "has been scheduled"
     lines = [
         (
             f":calendar: *{title}* {verb}. We'll meet "
@@ -184,7 +184,7 @@ def series_changed(result: SeriesChange) -> Post:
     lines = [
         f"Saved. The series repeats {meeting_formatting.recurrence(result.series)}."
     ]
-    if names := ", ".join(meeting.ref for meeting, _ in result.moved):
+    if names := ", ".join(meeting.ref for meeting, _ in result.rescheduled):
         lines.append(f"Rescheduled: {names}.")
     if names := ", ".join(meeting.ref for meeting in result.unchanged):
         lines.append(

@@ -92,12 +92,9 @@ def _dates(series: Series, preview: Schedule | SeriesChange) -> Iterable[Content
 
 
 def _effects(preview: SeriesChange) -> Iterable[str]:
-    for meeting, slot in preview.moved:
-        if slot.moment is not None:
-            new = meeting_formatting.local_time(
-                slot.moment.starts_local, slot.moment.zone
-            )
-            yield f"{meeting.ref}: {meeting_formatting.local_start(meeting)} → {new}"
+    for meeting, start in preview.rescheduled:
+        new = meeting_formatting.local_time(start.starts_local, start.zone)
+        yield f"{meeting.ref}: {meeting_formatting.local_start(meeting)} → {new}"
     for meeting in preview.unchanged:
         reason = {
             MeetingStatus.CANCELLED: "it has been cancelled",

@@ -1,5 +1,7 @@
 """The forms of a meeting series, from where they are opened to how they close."""
 
+import re
+
 import pytest
 
 from life.people import SlackPerson
@@ -58,8 +60,12 @@ def test_break_in_the_series_leads_to_its_months_to_skip(chair):
     chair.say("no meetings in January and February").press("Yes")
 
     assert "Months to skip every year" in str(chair.client.view)
-    chair.submit(skip_months=["1", "2"])
+    chair.do("previews", chair.client.submit)
+    changes = re.findall(r"(M-\d): [^→]+→", str(chair.client.view))
+    chair.do("saves", chair.client.submit)
     assert meeting_days(chair) == ["2026-12-08", "2027-03-09", "2027-04-13"]
+    assert changes == ["M-2", "M-3"]
+    assert "Rescheduled: M-2, M-3." in chair.last.reply
 
 
 def test_only_a_request_for_a_break_offers_the_series(chair):

@@ -1,6 +1,7 @@
 """Reads a meeting's details, typed after a command in any order, as form values."""
 
 import re
+from calendar import month_name
 from collections.abc import Iterator
 from datetime import date, timedelta
 from itertools import combinations
@@ -153,6 +154,14 @@ def read_lead_times(text: str) -> tuple[str, ...]:
     ]
     is_offered = set(lead_times) <= set(planning.LEAD_TIME_OPTIONS)
     return tuple(map(str, lead_times)) if is_offered else ()
+
+
+def read_skipped_months(text: str) -> tuple[str, ...]:
+    """Read "skip July August" as the months' numbers; empty for any other text."""
+    numbers = {name.lower(): str(at) for at, name in enumerate(month_name) if name}
+    word, *names = text.lower().split() or [""]
+    is_list = word == "skip" and numbers.keys() >= set(names)
+    return tuple(numbers[name] for name in names) if is_list else ()
 
 
 class _Reader:

@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
+from bot.domain.common.places.zones import ZonedTime
 from bot.domain.common.records import LabelledEnum
 from bot.domain.group.models import Sig
 from bot.domain.meetings.holidays import Holiday
@@ -81,6 +82,15 @@ class SeriesChange:
     def moved(self) -> list[tuple[Meeting, Occurrence]]:
         """The meetings that follow the new rule, each with its occurrence."""
         return [(m, slot) for m, slot in self.pairs if slot and m not in self.unchanged]
+
+    @property
+    def rescheduled(self) -> list[tuple[Meeting, ZonedTime]]:
+        """The meetings that the new rule gives another start, each with that start."""
+        return [
+            (meeting, slot.moment)
+            for meeting, slot in self.moved
+            if slot.moment and slot.moment.starts_at != meeting.starts_at
+        ]
 
     @property
     def surplus(self) -> list[Meeting]:

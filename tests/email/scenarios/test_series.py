@@ -213,7 +213,7 @@ def test_email_names_the_meetings_if_only_the_first_part_moves(group):
         seen = group.do(series.preview, **change).seen
         group.do(series.save, seen=seen, nonce=str(number), **change)
 
-    assert "Rescheduled: M-1." in text_of(group.mails()[-1])
+    assert "New schedule for M-1." in text_of(group.mails()[-1])
 
 
 @pytest.mark.parametrize("had_the_date", [True, False])

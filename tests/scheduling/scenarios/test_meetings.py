@@ -223,7 +223,7 @@ def test_new_rule_applies_to_all_upcoming_meetings(slack, convenor, chair):
     slack.wait_until(lambda: chair.view["title"]["text"] == "Edit series")
     preview = preview_of(slack, chair)
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: messages_with(chair, CHANNEL, "has been rescheduled"))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "has a new schedule"))
 
     assert re.search(r"M-2 \(.*\) won't change", preview)
     stored, (old, new) = load_all(convenor)
