@@ -47,6 +47,14 @@ _UNTIL = re.compile(r"(.+?),? (?:until|by|bis|jusqu'au|hasta el) (.+)", re.IGNOR
 NAMED = "named"
 PRACTICES = "practices"
 QUESTION = "question"
+_NAME = r"[A-ZÀ-Þ][\w-]+(?: [A-ZÀ-Þ][\w-]+){,2}"
+# After any other word, the first name may be only the end of a longer choice.
+_NAMES = re.compile(
+    rf"(?:^|(?<=: )|(?<= in )|(?<= to )){_NAME}(?:, (?:in |to )?{_NAME}){{,8}}"
+    rf",? or (?:in |to )?{_NAME}\??$"
+)
+# "Do you have contacts in Spain or Portugal?" offers no choice.
+_YES_OR_NO = re.compile(r"(?i)(?:do(?:es)?|did|ha(?:s|ve)|is|are|can|could|who)\b")
 _PRACTICES = re.compile(r"practices (?:about|on|for) (.+)", re.IGNORECASE)
 
 
@@ -217,6 +225,7 @@ class SurveyDefaults:
     text: str
     until: date
     is_for_practices: bool
+    choices: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -264,8 +273,19 @@ def parse_command(text: str, today: date) -> SurveyDefaults:
         day = parsed.day
     theme = _PRACTICES.fullmatch(text)
     return SurveyDefaults(
-        text=theme[1] if theme else text, until=day, is_for_practices=bool(theme)
+        text=theme[1] if theme else text,
+        until=day,
+        is_for_practices=bool(theme),
+        choices=() if theme else _named_choices(text),
     )
+
+
+def _named_choices(question: str) -> tuple[str, ...]:
+    """Return the names that end a question such as "Workshop in Porto or in Riga?"."""
+    names = _NAMES.search(question[:TEXT_LIMIT])
+    if names is None or _YES_OR_NO.match(question):
+        return ()
+    return tuple(re.findall(_NAME, names[0]))
 
 
 def read_closing_date(form: FormReader, today: date) -> date:

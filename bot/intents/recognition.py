@@ -16,10 +16,10 @@ from bot.intents.named_records import (
     recognise_named_record,
     recognise_own_action,
 )
-from bot.intents.series_breaks import asks_for_break
+from bot.intents.series_breaks import asks_for_break, months_of_break
 from bot.intents.slot_filling import describe_section
 from bot.intents.slots import REFERENCE, find_dates, in_english
-from bot.intents.vote_requests import VOTE_REQUEST
+from bot.intents.vote_requests import VOTE_REQUEST, find_poll_alternatives, with_whether
 
 _MAX_LENGTH = 300
 # Only where a request follows it.
@@ -48,6 +48,10 @@ _COMMENT_REQUEST = re.compile(
     rf"(?=(?:(?:the )?{WHOLE_PAPER}|[^:,]{{,60}}?"
     r"\b(?:section|chapter|foreword|introduction|summary|conclusions)\b[^:,]{,60}?)"
     r"(?: ?:| [\u2013-])\s)(?P<rest>.{1,1600})"
+)
+_OWN_CLUSTER = re.compile(
+    r"(?i)(?:my|our) cluster is (?:called )?(?-i:[A-Z])"
+    r"|.*\b(?:change|choose|select|set) my cluster\W*$"
 )
 _BALLOT = re.compile(r"\b(?:poll|survey|vote)\b")
 _PROMISE = re.compile(
@@ -92,7 +96,7 @@ def recognise(
         if command not in catalogue.commands:
             return Recognition(UNCLEAR)
         catalogue = catalogue._replace(commands={command: catalogue.commands[command]})
-    line = _THANKS.sub("", _SALUTATION.sub("", line))
+    line = with_whether(_THANKS.sub("", _SALUTATION.sub("", line)))
     if context and (chased := _chased(line, context.managed_actions)):
         # The command asks before it sends anything.
         invocation = Invocation("/action", f"remind {chased}")
@@ -100,8 +104,12 @@ def recognise(
     if NOT_SUBMITTED.fullmatch(line) and "/sig" in catalogue.commands:
         name = "/sig pending practices"
         return Recognition(name, [choice_for(name, "", catalogue, context)])
-    recognition = _series_break(line, catalogue, context)
-    recognition = recognition or classify_request(line, catalogue, context)
+    recognition = (
+        _series_break(line, catalogue, context)
+        or _own_cluster(line, catalogue)
+        or _poll_as_survey(line, catalogue)
+        or classify_request(line, catalogue, context)
+    )
     recognition = recognise_member_by_email(line, recognition, catalogue) or recognition
     if context and not REFERENCE.search(line):
         recognition = (
@@ -156,9 +164,30 @@ def _series_break(
     if not is_break or "/meeting" not in catalogue.commands:
         return None
     # This command opens the whole form of the series, with its months to skip.
-    invocation = Invocation("/meeting", "reminders", asks_first=True)
+    months = " ".join(months_of_break(line))
+    about = f"reminders skip {months}" if months else "reminders"
+    invocation = Invocation("/meeting", about, asks_first=True)
     label = "Open the meeting series to choose the months to skip"
     return Recognition(invocation.line, [Choice(invocation, label)])
+
+
+def _own_cluster(line: str, catalogue: Catalogue) -> Recognition | None:
+    """Recognise "my cluster is North Bay" as a wish to select it."""
+    if not _OWN_CLUSTER.match(line) or "/sig" not in catalogue.commands:
+        return None
+    invocation = Invocation("/sig", "members cluster")
+    return Recognition(invocation.line, [Choice(invocation, "Select your cluster")])
+
+
+def _poll_as_survey(line: str, catalogue: Catalogue) -> Recognition | None:
+    """Recognise "a poll on Porto or Munich" as a survey, as polls are for dates."""
+    question = find_poll_alternatives(line)
+    if not question or "/sig" not in catalogue.commands:
+        return None
+    intent = catalogue.intents["/sig ask"]
+    invocation = Invocation("/sig", f"ask {question}", asks_first=True)
+    label = fill(intent.label, {"text": question})
+    return Recognition(intent.name, [Choice(invocation, label)])
 
 
 def _promised_action(

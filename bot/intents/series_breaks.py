@@ -17,6 +17,10 @@ _NO_MEETINGS = re.compile(
     r"(?i)(?:\b(?:no|not|cancel|stop|skip)|n.t) (?:\w+ ){,4}(?:meetings|calls|series)\b"
     rf"|(?:\bnot?|n.t) (?:meet|meeting|call)\b|\bskip (?:{'|'.join(MONTHS)})\b"
 )
+_NAME = f"(?:{'|'.join(MONTHS)})"
+_LISTED_MONTHS = re.compile(
+    rf"(?i)\b(?:in|skip) ({_NAME}(?:(?:,? (?:and|n?or|&) |, |/)(?:in )?{_NAME})*)\b"
+)
 _DAY_OF_MONTH = re.compile(r"\b\d\d?(?:st|nd|rd|th)?\b")
 _OWN_ABSENCE = re.compile(
     r"(?i)\b(?:I(?!\S* (?:would )?(?:like|want|need|suggest|propose)\b)|me|my|s?he"
@@ -50,3 +54,10 @@ def asks_for_break(line: str, upcoming: Sequence[Meeting]) -> bool:
         return False
     has_period = months or re.search(rf"(?i)\b{_SEASON}\b", line)
     return bool(has_period and _NO_MEETINGS.search(line))
+
+
+def months_of_break(line: str) -> list[str]:
+    """Return the months in "no meetings in July and August", unless others follow."""
+    listed = _LISTED_MONTHS.search(line)
+    months = _MONTH.findall(listed[1]) if listed else []
+    return [name.title() for name in months] if months == _MONTH.findall(line) else []

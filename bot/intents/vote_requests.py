@@ -39,7 +39,7 @@ _CLOSING_DAY = (
     rf"(?:,? (?:{_DAY_NAME}|\d[\w./-]*|[a-z]{{3}}|next|this|of|week|month|tomorrow))+?"
 )
 VOTE_REQUEST = re.compile(
-    rf"(?i)(?:(?:{_LET_US}|{_ASKING})?(?:please )?{NEW_VOTE}|{_LET_US}vote)"
+    rf"(?i)(?:(?:{_LET_US}|{_ASKING})?(?:please )?{NEW_VOTE}|{_LET_US}vote|vote(?=:))"
     # "Can we vote until Friday?" asks about a vote that is already open.
     rf"(?:(?:(?<!we vote),? (?P<only_closing>{_CLOSING_DAY}))?"
     r"(?:,? (?:please|now))*[ .!?:]*"
@@ -48,6 +48,16 @@ VOTE_REQUEST = re.compile(
     rf"(?!{_ABOUT_DATES}|(?:it|this|that|[A-Z]-\d+)\W*$)"
     # Without "whether", alternatives would read like one proposal.
     r"(?:whether (?!to |(?:.* )?or ))?(?P<proposal>.+))"
+)
+# In "Can we vote if there is no quorum?", it is a condition.
+_VOTE_IF = re.compile(r"(?i)(?<!\bwe )(?<!\bI )\b((?:vote|ballot)(?: on)?) if ")
+_POLL = re.compile(
+    r"(?i)(?:please )?(?:make|start|create|run|open) an? (?:quick )?poll"
+    r"(?: with (?:\w+ )?options)?(?:[,:]| on| about) (.+)"
+)
+_ABOUT_TIMES = re.compile(
+    rf"(?i)\d|\b(?:{_DAY_NAME}|when|dates?|days?|times?|slots?|weeks?|months?"
+    r"|mornings?|afternoons?|evenings?|today|tomorrow|meetings?|calls?)\b"
 )
 _PUT_TO_VOTE = re.compile(
     r"(?i)(?:(?P<before>.+)[.,] (?:please )?put (?:it|this|that)"
@@ -65,6 +75,19 @@ _STATED_DECISION = re.compile(
     r"(?: that|(?= (?:all|every|no|only) ))) (?P<decision>.+?)"
     r"(?:[.,] (?:please|can you|no vote needed)\b[^.]*)?\.?"
 )
+
+
+def with_whether(line: str) -> str:
+    """Reword "let the members vote if…" as "let the members vote whether…"."""
+    return _VOTE_IF.sub(r"\1 whether ", line)
+
+
+def find_poll_alternatives(line: str) -> str:
+    """Return the alternatives that a poll is asked for, unless they are times."""
+    poll = _POLL.fullmatch(line)
+    if poll is None or _ABOUT_TIMES.search(slots.in_english(poll[1])):
+        return ""
+    return poll[1] if offers_alternatives(poll[1]) else ""
 
 
 def find_proposal(line: str) -> str | None:

@@ -27,8 +27,8 @@ CONFIRMATION_SENT = paragraph(
     "confirmed."
 )
 _CLUSTER_HINT = (
-    "They'll represent this cluster. To invite someone who doesn't belong to one, "
-    "use /meeting guests instead."
+    "If their cluster isn't listed, add it first with /sig clusters add. To invite "
+    "someone who doesn't belong to one, use /meeting guests instead."
 )
 _MAX_ROWS = 40
 _CONFIRM_REMOVE = Confirm(

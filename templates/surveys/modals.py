@@ -89,7 +89,7 @@ def new(state: SurveyModalState, defaults: SurveyDefaults) -> View:
         forms.text(
             "choices",
             "Choices",
-            "",
+            "\n".join(defaults.choices),
             limit=_CHOICES_LIMIT,
             lines=True,
             hint=_CHOICES_HINT,

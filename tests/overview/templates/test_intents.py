@@ -551,7 +551,9 @@ def test_only_a_harmless_guess_is_answered(best, second, is_answered):
         classifier.Prediction("off topic", second),
     ]
 
-    assert classification._is_fair_guess(predictions, "the group", INTENTS) is is_answered
+    assert (
+        classification._is_fair_guess(predictions, "the group", INTENTS) is is_answered
+    )
 
 
 def test_choices_have_different_labels():

@@ -51,7 +51,9 @@ def offered(text):
     ],
 )
 def test_break_opens_the_series(text):
-    assert offered(text) == [SERIES]
+    (line,) = offered(text)
+
+    assert line.partition(" skip ")[0] == SERIES
 
 
 @pytest.mark.parametrize(
@@ -152,6 +154,8 @@ def test_other_request_with_an_address_adds_no_member(text):
         ("let the members vote: {}", "study trip in June or in September?"),
         ("let the members vote: {}", "study trip in June or in September"),
         ("vote: {}", "Ghent, Porto or Lyon?"),
+        ("make a poll with two options, {}", "Porto or Munich"),
+        ("start a poll on {}", "the blue or the green logo"),
         ("put {} to a vote", "Ghent or Porto"),
         ("let's vote on {}", "which logo we use, blue or green"),
         ("hold a ballot on {}, closing next Friday", "the blue or the green logo"),
@@ -198,3 +202,54 @@ def test_stated_decision_keeps_every_word(text):
 @pytest.mark.parametrize("verb", ["agreed on", "decided to adopt"])
 def test_relative_clause_is_not_the_decision(verb):
     assert "the logo" in offered(f"We {verb} the logo that Anna proposed")[0]
+
+
+@pytest.mark.parametrize(
+    ("text", "months"),
+    [
+        ("we take a summer break, no meetings in July and August", " skip July August"),
+        ("Summer break in August", " skip August"),
+        ("We are taking a break from July to September", ""),
+        ("Summer break in July and August, we are back in September", ""),
+        ("Please put the series on hold until 1 October", ""),
+    ],
+)
+def test_break_has_its_months_only_if_they_are_listed(text, months):
+    assert offered(text) == [SERIES + months]
+
+
+def test_vote_if_is_a_vote_whether():
+    place = "the workshop is in Porto or in Munich"
+
+    assert offered(f"let the members vote if {place}") == [f"/sig ask whether {place}"]
+    assert offered("let the members vote if we raise the fee") == [
+        "/decision written vote we raise the fee"
+    ]
+    assert "/decision written" not in str(offered("Can we vote if there is no quorum?"))
+
+
+def test_bare_request_for_a_vote_is_understood():
+    text = "vote: autumn workshop in Porto or Munich?"
+
+    assert recognise(text, CATALOGUE, CONTEXT).is_sure
+
+
+@pytest.mark.parametrize(
+    "options",
+    ["Tuesday or Thursday", "morning or afternoon", "a meeting in Riga or Lyon"],
+)
+def test_poll_on_times_is_no_survey(options):
+    assert "/sig ask" not in str(offered(f"start a poll on {options}"))
+
+
+@pytest.mark.parametrize(
+    ("text", "is_choice"),
+    [
+        ("my cluster is Cluster Habitat from Portugal", True),
+        ("how do I change my cluster?", True),
+        ("my cluster is late with the survey", False),
+        ("change my cluster's website", False),
+    ],
+)
+def test_member_can_ask_to_choose_their_cluster(text, is_choice):
+    assert ("/sig members cluster" in offered(text)) is is_choice

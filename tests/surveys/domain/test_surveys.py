@@ -27,3 +27,18 @@ def test_command_text_prefills_form(command, text, until, is_for_practices):
 
     assert defaults.text == (command if text is None else text)
     assert (defaults.until, defaults.is_for_practices) == (until, is_for_practices)
+
+
+@pytest.mark.parametrize(
+    ("question", "choices"),
+    [
+        ("Porto or Munich", ("Porto", "Munich")),
+        ("whether the workshop is in Porto or in The Hague", ("Porto", "The Hague")),
+        ("Venue: Ghent, Porto or Lyon?", ("Ghent", "Porto", "Lyon")),
+        ("Do you have contacts in Spain or Portugal?", ()),
+        ("two days in Porto or one in Munich?", ()),
+        ("blue or green?", ()),
+    ],
+)
+def test_names_at_the_end_of_a_question_are_its_choices(question, choices):
+    assert parse_command(question, TODAY).choices == choices
