@@ -20,11 +20,16 @@ _GREETING = re.compile(
     r"(?:hi|hello|dear)(?: all| everyone| colleagues| members)?[,!]? *"
 )
 _SIGNATURE = (
-    rf"\n{vocabulary.SIGN_OFF},?(?: *\n(?P<name>[a-z]+(?:[ -][a-z]+)?))?"
-    r"(?P<details>(?: *\n+(?!#).{1,80}){,8}?) *(?=\n*$|\n+## )"
+    rf"\n{vocabulary.SIGN_OFF},?(?: *\n(?P<name>[a-z]+(?:[ -][a-z]+)?))? *"
+    r"(?P<details>(?:\n++(?!#).++){,15}?) *(?=\n*$|\n+## )"
 )
 # Unlike a job title or an address, these may say something.
-_STATEMENT = re.compile(r"(?m)^\W*PS|^\W*P\.S|[a-z]{3}[.?!] *$|[AD]-\d|(?: [a-z]+){3}")
+_STATEMENT = re.compile(r"[a-z]{3}[.?!] *$|[AD]-\d|(?: [a-z]+){3}")
+_POSTSCRIPT = re.compile(r"(?m)^(?=\W*P\.?S\b)")
+_DISCLAIMER = re.compile(
+    r"(?i)intended recipient|before printing|e-?mail\b.{,40} confidential"
+)
+_SUBJECT = re.compile(r"(?i)^subject: .*\n+(?=dear |hi |hello )")
 _COURTESY = re.compile(r"^(?:thanks?|many|here|please|below|as|the|we)(?= )")
 _NUMBERED = re.compile(r"\d{1,2}[.)] ")
 # A recap that has lost its bullets: "Grid Fees: They rose."
@@ -42,7 +47,7 @@ def with_layout(text: str, meeting: Meeting) -> str:
         return text
     attendance = attendance_of(head + separator)
     known = _title_words(head, meeting)
-    lines = _without_signature(notes).split("\n")
+    lines = _without_signature(_SUBJECT.sub("", notes)).split("\n")
     roll = []
     while lines:
         line = fold_aligned(html.unescape(lines[0]))
@@ -71,14 +76,18 @@ def _without_signature(notes: str) -> str:
         return notes
     name = notes[end.start("name") : end.end("name")]
     details = notes[end.start("details") : end.end("details")]
-    if (name and not name.istitle()) or (details and not _are_contacts(details)):
+    has_other_text = details and not contact_details(html.unescape(details))
+    if (name and not name.istitle()) or has_other_text:
         return notes
-    return notes[: end.start()] + notes[end.end() :]
+    return notes[: end.start()] + _statements_in(details) + notes[end.end() :]
 
 
-def _are_contacts(lines: str) -> bool:
-    """Whether the lines below a name only say how to reach the sender."""
-    return bool(contact_details(html.unescape(lines))) and not _STATEMENT.search(lines)
+def _statements_in(signature: str) -> str:
+    """Return what the lines below a name say besides how to reach the sender."""
+    details, *postscripts = _POSTSCRIPT.split(signature)
+    lines = (line for line in details.split("\n") if _STATEMENT.search(line))
+    kept = [line for line in lines if not _DISCLAIMER.search(line)]
+    return "".join(f"\n\n{text}" for text in (*kept, *postscripts))
 
 
 def _is_title(line: str, known: set[str]) -> bool:

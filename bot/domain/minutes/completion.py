@@ -110,6 +110,8 @@ def progress_of(report: str, task: str, *, is_listed: bool) -> Progress:
         return Progress.DONE
     if mentions(signals.CALLED_OFF, others) and not mentions(_GOES_ON, others):
         return Progress.PROBABLY_DROPPED
+    if mentions("^ask", task):  # elsewhere, having asked is only a first step
+        others = re.sub(r"\basked\b", "approached", others)
     if is_unfinished(others) or not mentions(_OUTCOME, _status_in(others)):
         return Progress.OPEN
     return _extent_of(report, task, is_listed=is_listed)

@@ -48,8 +48,10 @@ _CONVINCING = 3
 _FOR_ALL = {Progress.OPEN, Progress.PROBABLY_DROPPED}
 _PROBABLE = {Progress.PROBABLY_DONE, Progress.PROBABLY_DROPPED}
 _LABEL = re.compile(r"(\w+(?: \w+){1,3}): ")
-_NEXT_SUBJECT = re.compile(r"(?<=,) (?=and (?:the |[A-ZÀ-Þ]\w))")
-_NAME_AND_VERB = rf"[A-ZÀ-Þ]\w+ (?:has|{signals.PAST})\b"
+_NEXT_SUBJECT = re.compile(
+    r"(?<=,) (?=and the |(?:and|but|while) [A-ZÀ-Þ]\w)"
+    rf"| (?=(?:and|but|while) [A-ZÀ-Þ]\w+ (?:has|is|still|{signals.PAST})\b)"
+)
 _TOPIC_END = re.compile(r"[:,] | ->? ")
 # Dates and numbers say nothing about the subject, and "not" has the stem of "note".
 _NO_SUBJECT = re.compile(
@@ -183,8 +185,6 @@ def _read_lines(
 def _clauses_of(sentence: str) -> list[str]:
     """Split a sentence that joins two reports, each with its own subject."""
     clauses = _NEXT_SUBJECT.split(sentence)
-    if not clauses[1:] and re.match(_NAME_AND_VERB, sentence):
-        clauses = re.split(f" (?=and {_NAME_AND_VERB})", sentence)
     return clauses if all(map(states_progress, clauses)) else [sentence]
 
 
@@ -287,7 +287,7 @@ def _evidence(action: NotesItem, passage: _Passage) -> int:
     shared = first.words & stems(action.outcome.text)
     # "The translation" names a task to translate, but "Anna sent" names nothing.
     has_noun = any(mentions(rf"the {stem}\w+n", first.text) for stem in verb & shared)
-    if not (shared - verb or has_noun) or _has_other_topic(first, action):
+    if not (shared - verb or has_noun) or _has_other_topic(passage, action):
         return 0
     main = main_stems(action.outcome.text) - verb
     evidence = sum(_MAIN_WORD if word in main else 1 for word in shared)
@@ -296,10 +296,12 @@ def _evidence(action: NotesItem, passage: _Passage) -> int:
     return evidence + _CHANGE * any(each.is_change for each in passage[:2])
 
 
-def _has_other_topic(sentence: _Sentence, action: NotesItem) -> bool:
+def _has_other_topic(passage: _Passage, action: NotesItem) -> bool:
     """Whether a sentence is labelled with something else: "Statistics: dropped"."""
-    label = _LABEL.match(sentence.text)
-    if label is None or any(sentence.people):
+    first, *rest = passage
+    label = _LABEL.match(first.text)
+    clauses = (first, *takewhile(lambda each: each.text[:1].islower(), rest))
+    if label is None or any(any(each.people) for each in clauses):
         return False
     return stems(label[1]).isdisjoint(stems(action.outcome.text))
 

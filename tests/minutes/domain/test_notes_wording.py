@@ -292,3 +292,25 @@ def test_absence_may_have_a_reason(joint, absence):
 
 def test_apology_for_something_else_is_no_absence():
     assert not parse("Eva sent apologies for the late report.").absent
+
+
+@pytest.mark.parametrize(
+    ("sentence", "present", "absent"),
+    [
+        ("Anna and Piet were there, and Jo dialled in from Riga", "Anna Piet Jo", ""),
+        ("Anna and Piet joined me today, while Jo was excused", "Anna Piet Zora", "Jo"),
+        ("Anna and Jo attended in person and Piet joined online", "Anna Jo Piet", ""),
+        (
+            "Anna and Jo were there, Piet joined late, Eva was absent",
+            "Anna Jo Piet",
+            "Eva",
+        ),
+        ("Anna and Piet attended the fair today", "", ""),
+        ("Anna and Piet joined from another project", "", ""),
+    ],
+)
+def test_attendance_may_say_how_and_when(sentence, present, absent):
+    notes = parse_notes(f"{sentence}.", held_on=date(2027, 1, 12), author="Zora")
+
+    assert names(notes.present) == present.split()
+    assert names(notes.absent) == absent.split()

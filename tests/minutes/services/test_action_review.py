@@ -764,6 +764,26 @@ def test_title_that_begins_like_a_cluster_is_no_task(group):
     assert not group.preview(2, text).draft.items
 
 
+def test_second_report_is_no_reservation_about_the_first(group):
+    done = "Piet has made the registration page"
+    for rest, is_done in {
+        ", but Anna still waits for the third tender.": True,
+        " while Anna is still collecting the tenders.": True,
+        ", but Anna still has to check it.": False,
+    }.items():
+        draft = group.preview(2, f"Present: Anna Tamm\n\n{done}{rest}").draft
+
+        ticked = [each.numbers[0] for each in draft.to_review if each.selected]
+        assert ticked == ([4] if is_done else []), rest
+
+
+def test_having_asked_may_finish_a_task_to_ask(group):
+    group.save(2, "Action: Anna to ask her insurer if they can give a talk")
+    draft = group.preview(3, "Present: Anna\n\nAnna has asked her insurer, fine.").draft
+
+    assert [item.numbers for item in draft.overlooked.values()] == [(7,)]
+
+
 def test_two_reports_need_no_comma_between_them(group):
     text = "Piet has made the registration page and Anna booked the Zoom licence."
     draft = group.preview(2, f"Present: Anna Tamm\n\n{text}").draft
@@ -784,6 +804,7 @@ def test_plain_tasks_and_decisions_start_ticked(group, head):
         "Anna takes the financing part, first outline for the May meeting.": True,
         "Everybody should send one photo by 26 March.": True,
         "Anna and Mr Berg from the energy agency will plan a fair by 3 May.": True,
+        "Anna and Tom Berg from Nordic will plan a fair by 3 May.": True,
         "Long debate. Agreed that the data stays with each company.": True,
         "We took the decision to start with cardiology.": True,
         "Piet procures a banner.": False,

@@ -37,7 +37,11 @@ def test_greeting_and_signature_of_an_email_are_not_printed(group):
 
 def test_contact_details_in_a_signature_are_not_printed(group):
     signature = "Zora\n\nZora Quill\nCluster Manager | North Bay\nTel. +49 40 555 0123"
-    text = printed(group, f"Dear all,\n\nthanks for coming.\n\nRegards,\n{signature}")
+    signature += "\nThis e-mail is confidential. If it isn't for you, please delete it."
+    text = printed(
+        group,
+        f"Subject: Notes\n\nDear all,\n\nthanks for coming.\n\nRegards,\n{signature}",
+    )
 
     assert text.split("## Notes\n\n")[1].startswith("Thanks for coming.\n\n## ")
 

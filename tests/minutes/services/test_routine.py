@@ -744,3 +744,16 @@ def test_report_in_only_the_words_of_an_action_ticks_it(group):
 
     assert not draft.items
     assert [item.numbers for item in draft.to_review if item.selected] == [(4,)]
+
+
+def test_one_absence_counts_for_a_cluster_only_if_it_has_no_one_else(group):
+    cases = {
+        "Everybody was there except Piet, who is sick.": (("ee",), ()),
+        "Everybody was there except Anna, who is sick.": ((), ()),
+        "Piet sent his apologies.": ((), ("pt",)),
+        "Anna sent her apologies.": ((), ()),
+    }
+    for notes, expected in cases.items():
+        attendance = group.preview(2, notes).draft.attendance
+
+        assert (attendance.present, attendance.apologies) == expected, notes

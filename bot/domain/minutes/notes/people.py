@@ -36,7 +36,7 @@ _FIRST_PERSON = re.compile(
 _AND_I = re.compile(r"(?<= and )I(?: will|['\u2019]ll)(?= )")
 _ME = re.compile(r"(?<=[a-z] )me(?![\w-])")
 _MYSELF = re.compile(r"(?:^|(?<=, )|(?<= and ))(?:[Mm]e|[Mm]yself)(?=$|, | and )")
-_EMPLOYER = re.compile(r" from the [\w-]+(?: [\w-]+){,2}$")
+_EMPLOYER = re.compile(r" from (?:the )?[\w-]+(?: [\w-]+){,2}$")
 _MAX_NAME_WORDS = 5
 
 

@@ -304,9 +304,9 @@ def find_all_present(text: str) -> list[str] | None:
 
 
 def opens_with_all_present(text: str, clusters: int) -> bool:
-    """Whether notes begin by saying that all these clusters came, beyond doubt."""
+    """Whether notes begin by saying that all came, apart from any exceptions."""
     match = _ALL_PRESENT.search(text[:_OPENING_TEXT])
-    if match is None or match.start() > _MAX_TOPIC or match["absent"]:
+    if match is None or match.start() > _MAX_TOPIC:
         return False
     # After a colon, it may be about anything: "Photos: all there".
     return match["count"] in {None, str(clusters)} and not match[0].startswith(":")

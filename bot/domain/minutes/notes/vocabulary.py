@@ -154,6 +154,7 @@ PRESENT_WERE = _any("""(?:[a-z]+ ){0,2}(?:present|attending|in attendance)
     the following (?:[a-z]+ ){0,4}(?:were present|attended)[^:.]{0,60}(?=:)""")
 WERE_PRESENT = _any("""(?:were|was) (?:present|there|in attendance),
     (?:attended|took part|joined)(?:(?: in)? the (?:meeting|call))?, joined (?:me|us),
+    (?:dial+ed|called) in,
     etaient presente?s, waren (?:anwesend|dabei|aanwezig), nahmen teil, asistieron""")
 ABSENT_WERE = _any("""apologies(?: for absence)?(?: were| ha(?:d|ve) been)?
     (?:(?:received|accepted|noted|given|and) ){0,3}from,

@@ -1,5 +1,6 @@
 """Ask about what every meeting settles, wherever its notes don't say."""
 
+from collections import Counter
 from dataclasses import replace
 
 from bot.domain.common.permissions import Permission
@@ -56,7 +57,8 @@ def _with_attendance(
     if stated.present or is_asked or not (clusters := work.active_clusters()):
         return draft
     replies = attendance.expected(work, meeting) if meeting else Attendance()
-    implied = Attendance(present=_implied_clusters(work, draft.searched_text, names))
+    text = draft.searched_text
+    implied = Attendance(present=_implied_clusters(work, text, names))
     replies = merge_attendance(replies, old=Attendance(), new=implied)
     own = work.directory().clusters.get(work.caller.actor.cluster_id or 0)
     # Chairs seldom accept their own invitations.
@@ -66,13 +68,51 @@ def _with_attendance(
         )
     excused = Attendance(present=stated.apologies)
     expected = merge_attendance(replies, old=excused, new=stated)
-    is_stated = opens_with_all_present(draft.searched_text, len(clusters))
+    is_stated = opens_with_all_present(text, len(clusters)) and _are_whole_clusters(
+        work, find_all_present(text) or [], names
+    )
     return replace(
         draft,
-        attendance=expected if is_stated else stated,
+        attendance=expected if is_stated else _certain_part(work, stated, meeting),
         expected=expected,
         unclear=(WHO_CAME, *draft.unclear),
     )
+
+
+def _are_whole_clusters(
+    work: UserUnitOfWork, people: list[str], names: SlackNames
+) -> bool:
+    """Whether these are all members, and none has a colleague who may have come."""
+    if not people:
+        return True
+    index = owners.index_of(work, names)
+    found = [index.resolve(name).owner for name in people]
+    members = {
+        each.person.id: each.cluster.key
+        for each in found
+        if each and each.person and each.cluster
+    }
+    named = Counter(members.values())
+    sizes = _cluster_sizes(work)
+    return len(members) == len(people) and all(named[k] == sizes[k] for k in named)
+
+
+def _certain_part(
+    work: UserUnitOfWork, stated: Attendance, meeting: Meeting | None
+) -> Attendance:
+    """Leave out a cluster's apologies if a colleague may have come instead."""
+    if not stated.apologies:
+        return stated
+    stored = meeting.attendance.apologies if meeting else ()
+    sizes = _cluster_sizes(work)
+    certain = (key for key in stated.apologies if key in stored or sizes[key] <= 1)
+    return replace(stated, apologies=tuple(certain))
+
+
+def _cluster_sizes(work: UserUnitOfWork) -> Counter[str]:
+    keys = work.directory().clusters
+    members = (each.membership for each in work.roster() if each.is_active)
+    return Counter(keys.get(each.cluster_id or 0, "") for each in members)
 
 
 def _implied_clusters(

@@ -43,6 +43,12 @@ _SEVERAL = "(?=.* (?:and|und|et|en|y) |[^,]*,[^,]*,)"
 _NEXT_CLAUSE = "(?:,? (?:and|but|while)|,) "
 _REASON = r"(?:,? (?:because|due to|owing to|(?:as |since )?(?:s?he|they))\b.*| \(.*)?"
 _WERE_ABSENT = vocabulary.WERE_ABSENT + _REASON
+_HOW_OR_WHEN = (
+    r"(?: (?:today|this (?:morning|afternoon|time)|online|remotely|in person|too|late"
+    r"|as well|(?:via|by|on) (?:phone|teams|zoom|video)|(?<=ed in )from \w+)){,2}"
+)
+_WERE_PRESENT = f"(?:also )?{vocabulary.WERE_PRESENT}{_HOW_OR_WHEN}"
+_THEN_PRESENT = f"{_NEXT_CLAUSE}[^;]+? {_WERE_PRESENT}"
 _THEN_ABSENT = f"{_NEXT_CLAUSE}.+ {_WERE_ABSENT}"
 _JOINS_NAMES = "|".join(("and|und|et|en|y|of|from", *sorted(vocabulary.NAME_PARTICLES)))
 # Any other word in lower case directly after a name is taken for a verb, too.
@@ -56,7 +62,17 @@ _SENTENCES = (
     (NotesSection.PRESENT, rf"(?:.{{0,80}}[,;] )?{vocabulary.PRESENT_WERE}:? (.+)"),
     (
         NotesSection.PRESENT,
-        rf"{_SEVERAL}(.+?) {vocabulary.WERE_PRESENT}(?:(?:{_THEN_ABSENT})?\.?|; .+)",
+        (
+            rf"{_SEVERAL}(.+?) {_WERE_PRESENT}(?:{_THEN_PRESENT})?"
+            rf"(?:(?:{_THEN_ABSENT})?\.?|; .+)"
+        ),
+    ),
+    (
+        NotesSection.PRESENT,
+        (
+            rf".+? {_WERE_PRESENT}{_NEXT_CLAUSE}(.+?) {_WERE_PRESENT}"
+            rf"(?:{_THEN_ABSENT})?\.?"
+        ),
     ),
     (NotesSection.PRESENT, r".{0,120}? with (.+) (?:present|in attendance)\.?"),
     (NotesSection.PRESENT, r".{0,80} (?:meeting|call) \(((?:[^,;()]+, ){2,}[^;()]+).*"),
@@ -288,6 +304,8 @@ def _parse_sentences(text: str) -> Iterator[tuple[NotesSection, Attendee]]:
                 if source == _NAMES_THEN_ABSENT:
                     names = _EARLIER_CLAUSE.sub("", names)
                 people = parse_list(names)
+                if people and folded.startswith(" joined me", match.end(1)):
+                    people.append(Attendee("me"))
                 if people and all(map(attendees.is_written_as_name, people)):
                     yield from _entries(section, people, sentence)
 
