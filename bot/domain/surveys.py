@@ -50,8 +50,8 @@ QUESTION = "question"
 _NAME = r"[A-ZÀ-Þ][\w-]+(?: [A-ZÀ-Þ][\w-]+){,2}"
 # After any other word, the first name may be only the end of a longer choice.
 _NAMES = re.compile(
-    rf"(?:^|(?<=: )|(?<= in )|(?<= to )){_NAME}(?:, (?:in |to )?{_NAME}){{,8}}"
-    rf",? or (?:in |to )?{_NAME}\??$"
+    rf"(?:^|(?<=[:,] )|(?<= in )|(?<= to )){_NAME}(?:, (?:in |to )?{_NAME}){{,8}}"
+    rf",? or (?:in |to )?{_NAME}(?=(?: for [^,?]+)?\??$)"
 )
 # "Do you have contacts in Spain or Portugal?" offers no choice.
 _YES_OR_NO = re.compile(r"(?i)(?:do(?:es)?|did|ha(?:s|ve)|is|are|can|could|who)\b")

@@ -77,6 +77,10 @@ _TAKE_OVER = re.compile(
     r"(?i)(?:I(?:['\u2019]ll| will| can| could)?|let me|(?:can|could|may) I) "
     r"take (?:over )?A-\d+ (?:over )?(?:from|for) (?!.*\b(?:give|assign|pass|hand)\b)"
 )
+_PUT_IN_CLUSTER = re.compile(
+    r"(?i)(?:can you |could you )?(?:please )?(?:put|move) (?-i:[A-Z<]\S+)(?: \S+)? "
+    r"(?:in|to|into) (?:cluster [^,.]+|[^,.]+ cluster)\W*"
+)
 _BARE_HANDOVER = re.compile(
     r"(?i)(?:\w+,? )?(?:t?here (?:you (?:go|are)|it is|they are)|attached|voil[aà])\W*"
 )
@@ -126,6 +130,7 @@ def classify_request(
     exact = as_command if as_command in intents else classifier.phrase_intent(words)
     exact = "/meeting agenda …" if _AGENDA_REQUEST.fullmatch(line) else exact
     exact = "/meeting template" if _TEMPLATE.search(line) else exact
+    exact = "/sig members change" if _PUT_IN_CLUSTER.fullmatch(line) else exact
     exact = "/action take" if _TAKE_OVER.match(line) else exact
     exact = "/action cancel" if REASON_THEN_CANCEL.fullmatch(line) else exact
     is_vote = VOTE_REQUEST.fullmatch(line)

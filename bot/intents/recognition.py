@@ -52,6 +52,7 @@ _COMMENT_REQUEST = re.compile(
 _OWN_CLUSTER = re.compile(
     r"(?i)(?:my|our) cluster is (?:called )?(?-i:[A-Z])"
     r"|.*\b(?:change|choose|select|set) my cluster\W*$"
+    r"|(?=.*\bcluster\b).*\b(?:put|move) me (?:in|to|into)\b"
 )
 _BALLOT = re.compile(r"\b(?:poll|survey|vote)\b")
 _PROMISE = re.compile(

@@ -21,6 +21,7 @@ _NAME = f"(?:{'|'.join(MONTHS)})"
 _LISTED_MONTHS = re.compile(
     rf"(?i)\b(?:in|skip) ({_NAME}(?:(?:,? (?:and|n?or|&) |, |/)(?:in )?{_NAME})*)\b"
 )
+_RETURN = re.compile(rf"(?i)\b(?:back|resume|again|see you) in {_NAME}")
 _DAY_OF_MONTH = re.compile(r"\b\d\d?(?:st|nd|rd|th)?\b")
 _OWN_ABSENCE = re.compile(
     r"(?i)\b(?:I(?!\S* (?:would )?(?:like|want|need|suggest|propose)\b)|me|my|s?he"
@@ -58,6 +59,7 @@ def asks_for_break(line: str, upcoming: Sequence[Meeting]) -> bool:
 
 def months_of_break(line: str) -> list[str]:
     """Return the months in "no meetings in July and August", unless others follow."""
+    line = _RETURN.sub("", line)
     listed = _LISTED_MONTHS.search(line)
     months = _MONTH.findall(listed[1]) if listed else []
     return [name.title() for name in months] if months == _MONTH.findall(line) else []

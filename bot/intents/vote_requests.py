@@ -44,7 +44,7 @@ VOTE_REQUEST = re.compile(
     rf"(?:(?:(?<!we vote),? (?P<only_closing>{_CLOSING_DAY}))?"
     r"(?:,? (?:please|now))*[ .!?:]*"
     r"|(?: (?P<closing>(?:until|closing) [^:]{1,30}?))?"
-    r"(?: ?:| -| (?:on|about):?|(?= (?:whether|should|shall) )) "
+    r"(?: ?:| -| (?:on|about):?|(?= (?:whether|where|which|should|shall) )) "
     rf"(?!{_ABOUT_DATES}|(?:it|this|that|[A-Z]-\d+)\W*$)"
     # Without "whether", alternatives would read like one proposal.
     r"(?:whether (?!to |(?:.* )?or ))?(?P<proposal>.+))"

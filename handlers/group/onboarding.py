@@ -68,6 +68,9 @@ def _join_and_continue(request: Request) -> None:
 
 def _choose_cluster(request: Request) -> None:
     caller = request.for_group(request.number).caller
+    if caller.actor.cluster_id is None and not request.args.body.get("trigger_id"):
+        request.reply(member_views.cluster_prompt(caller.sig.id))
+        return
     origin = replace(request.origin, sig_id=caller.sig.id)
     error = NewcomerError(replace(origin, user_team_id=caller.person.team_id))
     _welcome(request, error, None)

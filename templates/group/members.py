@@ -481,6 +481,12 @@ def left(sig: Sig) -> Post:
     return paragraph(f"You've left *{mrkdwn(sig.name)}*. Thank you for taking part.")
 
 
+def cluster_prompt(sig_id: int) -> Post:
+    """Offer the choice of a cluster, as only a click can open its form."""
+    choose = button("Choose my cluster", CHOOSE_CLUSTER, sig_id)
+    return paragraph("You don't represent a cluster yet.", choose)
+
+
 def already_in_cluster(name: str) -> Post:
     """Reply to someone who tries to choose a cluster but already has one."""
     return paragraph(

@@ -454,3 +454,15 @@ def test_member_restored_during_a_command_is_no_newcomer(
     finally:
         sa.event.remove(*event)
     assert count_handled(convenor, "user_change") == 2
+
+
+def test_member_asks_in_a_message_to_choose_their_cluster(slack, convenor, estonia):
+    member = slack.person("UMEMBER")
+    direct = slack.workspace.direct_channel("UMEMBER").id
+
+    member.say(direct, "change my cluster")
+    (reply,) = slack.wait_until(lambda: messages_with(member, direct, "cluster yet"))
+    member.press(reply, "Choose my cluster")
+
+    slack.wait_until(lambda: member.view is not None)
+    assert "Estonia" in str(member.view)

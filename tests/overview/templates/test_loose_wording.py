@@ -154,6 +154,7 @@ def test_other_request_with_an_address_adds_no_member(text):
         ("let the members vote: {}", "study trip in June or in September?"),
         ("let the members vote: {}", "study trip in June or in September"),
         ("vote: {}", "Ghent, Porto or Lyon?"),
+        ("Can we have a vote {}", "where to hold the fair, Ghent or Lyon?"),
         ("make a poll with two options, {}", "Porto or Munich"),
         ("start a poll on {}", "the blue or the green logo"),
         ("put {} to a vote", "Ghent or Porto"),
@@ -210,7 +211,11 @@ def test_relative_clause_is_not_the_decision(verb):
         ("we take a summer break, no meetings in July and August", " skip July August"),
         ("Summer break in August", " skip August"),
         ("We are taking a break from July to September", ""),
-        ("Summer break in July and August, we are back in September", ""),
+        (
+            "Summer break in July and August, we are back in September",
+            " skip July August",
+        ),
+        ("Summer break in July, and maybe also August", ""),
         ("Please put the series on hold until 1 October", ""),
     ],
 )
@@ -247,9 +252,17 @@ def test_poll_on_times_is_no_survey(options):
     [
         ("my cluster is Cluster Habitat from Portugal", True),
         ("how do I change my cluster?", True),
+        ("I skipped the cluster question. can you put me in Cold Chain?", True),
+        ("put me in the agenda", False),
         ("my cluster is late with the survey", False),
         ("change my cluster's website", False),
     ],
 )
 def test_member_can_ask_to_choose_their_cluster(text, is_choice):
     assert ("/sig members cluster" in offered(text)) is is_choice
+
+
+def test_putting_someone_in_a_cluster_adds_no_cluster():
+    assert offered("Please put Eva in the Cold Chain cluster") == [
+        "/sig members change"
+    ]

@@ -38,6 +38,8 @@ def test_command_text_prefills_form(command, text, until, is_for_practices):
         ("Do you have contacts in Spain or Portugal?", ()),
         ("two days in Porto or one in Munich?", ()),
         ("blue or green?", ()),
+        ("Ghent or Lyon for the June meeting", ("Ghent", "Lyon")),
+        ("where to meet this year, Ghent or Lyon?", ("Ghent", "Lyon")),
     ],
 )
 def test_names_at_the_end_of_a_question_are_its_choices(question, choices):
