@@ -314,3 +314,58 @@ def test_attendance_may_say_how_and_when(sentence, present, absent):
 
     assert names(notes.present) == present.split()
     assert names(notes.absent) == absent.split()
+
+
+@pytest.mark.parametrize(
+    "notes",
+    [
+        "Present: Anna, Eva. Piet was ill.",
+        "Present: Anna, Eva. Piet is on holiday.",
+        "Present: Anna, Eva. Sick: Piet",
+        "Present: Anna, Eva (Piet was ill)",
+        "Present: Anna, Eva and Piet (sick)",
+        "Present: Anna, Eva, Piet (South Bay) - travelling",
+        "Present: Anna, Eva - Piet off sick",
+        "Present: Anna, Eva but not Piet",
+        "Present:\n- Anna\n- Eva\n- Piet - on parental leave",
+        "Anna and Eva were there but Piet was ill.",
+        "Anna and Eva present, Piet sick.",
+    ],
+)
+def test_absentee_among_those_present_is_not_present(notes):
+    parsed = parse(notes)
+
+    assert names(parsed.present) == ["Anna", "Eva"]
+    assert [(p.name, p.is_excused) for p in parsed.absent] == [("Piet", False)]
+
+
+@pytest.mark.parametrize(
+    "rest", [". Piet and Jo were travelling.", ", not Piet and Jo"]
+)
+def test_several_absentees_may_follow_those_present(rest):
+    parsed = parse(f"Present: Anna, Eva{rest}")
+
+    assert names(parsed.present) == ["Anna", "Eva"]
+    assert names(parsed.absent) == ["Piet", "Jo"]
+
+
+@pytest.mark.parametrize("rest", ["Piet apologised", "Piet sorry, sick"])
+def test_terse_apology_is_an_apology(rest):
+    (piet,) = parse(f"Anna and Eva there, {rest}").absent
+
+    assert (piet.name, piet.is_excused) == ("Piet", True)
+
+
+@pytest.mark.parametrize(
+    "notes",
+    [
+        "Present: Anna, Piet (travelling, joined by phone)",
+        "Present: Anna, Piet (not voting)",
+        "Present: Anna, Piet\n\nThe flyer is late, Piet was ill.",
+    ],
+)
+def test_remark_on_an_attendee_is_no_absence(notes):
+    parsed = parse(notes)
+
+    assert names(parsed.present) == ["Anna", "Piet"]
+    assert not parsed.absent

@@ -757,3 +757,30 @@ def test_one_absence_counts_for_a_cluster_only_if_it_has_no_one_else(group):
         attendance = group.preview(2, notes).draft.attendance
 
         assert (attendance.present, attendance.apologies) == expected, notes
+
+
+def test_list_of_those_present_may_be_all(group):
+    cases = {
+        "Present: all": (("ee", "pt"), ()),
+        "Present: all present": (("ee", "pt"), ()),
+        "**Attendees:** everyone\nApologies: Piet": (("ee",), ("pt",)),
+        "Present: everyone but Piet": (("ee",), ()),
+        "Present: all clusters except Portugal": (("ee",), ()),
+        "Everybody was there except Estonia.": (("pt",), ()),
+        "Present: all except Anna": ((), ()),
+        "Participants: all SMEs in the region": ((), ()),
+    }
+    for notes, expected in cases.items():
+        attendance = group.preview(2, notes).draft.attendance
+
+        assert (attendance.present, attendance.apologies) == expected, notes
+
+
+def test_who_was_there_is_no_task(group):
+    assert not group.preview(2, "anna and me there, piet sorry, sick").draft.items
+
+
+def test_task_for_a_meeting_needs_no_article(group):
+    draft = group.preview(2, "Anna will draft the agenda for April meeting.").draft
+
+    assert [str(item.due) for item in draft.items] == ["2027-04-12"]

@@ -35,7 +35,7 @@ _TASK = re.compile(
 _CONTINUOUS = r"^(?!(?:hav|hop|try|leav|wait|work|look|miss|see|think)ing)\w{3,}ing"
 _NO_VERB = any_of(rf"""{"|".join(sorted(vocabulary.FILLERS))}, {signals.PAST},
     (?!bring)\w+ing, \w+[^p]ly, {vocabulary.RESERVATION}, {vocabulary.HEDGE}, not, no,
-    never, already, as, too, ourselves, should, must""")
+    never, already, as, too, ourselves, should, must, t?here""")
 _NO_UNDERTAKING = (
     f"^(?:{vocabulary.NOT_A_TASK}|{vocabulary.HEDGE}|say|admit|have {signals.PAST})"
 )

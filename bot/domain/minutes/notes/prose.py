@@ -76,9 +76,11 @@ _SPEAKER = re.compile(
     r"|highlighted|emphasi[sz]ed|outlined|pointed out|walked through)\b"
 )
 _ALL_PRESENT = re.compile(
-    r"(?im)(?:^|[.,:(] ?)"
+    r"(?im)(?:(?P<label>^\W{,4}(?:present|attendees|attendance|participants)\W{1,6})"
+    r"|^|[.,:(] ?)"
     r"(?:everyone|everybody|all(?: (?P<count>\w+))??(?: of us| clusters| members)?)"
-    r" (?:was |were |is |are )?(?:present|there|here|came|attended)"
+    r"(?(label)(?: present)?"
+    r"|(?: was| were| is| are)? (?:present|there|here|came|attended))"
     r"(?:,? (?:except|but|apart from) (?P<absent>[^.;\n]+)|(?=[.,;)!]|$))"
 )
 _PROGRESS = (

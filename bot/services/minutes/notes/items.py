@@ -30,7 +30,9 @@ from storage.actions import statements as statement_rows
 from storage.group.directory import Directory
 from storage.meetings import records as meeting_rows
 
-_FOR_MEETING = re.compile(r"\b(?:for|by|before|at|in) the (\w+) (?:meeting|call)\b")
+_FOR_MEETING = re.compile(
+    r"\b(?:for|by|before|at|in) (?:the )?(\w+) (?:meeting|call)\b"
+)
 
 
 def history_of(

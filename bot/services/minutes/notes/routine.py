@@ -82,19 +82,13 @@ def _with_attendance(
 def _are_whole_clusters(
     work: UserUnitOfWork, people: list[str], names: SlackNames
 ) -> bool:
-    """Whether these are all members, and none has a colleague who may have come."""
+    """Whether these are clusters, or members with no colleague who may have come."""
     if not people:
         return True
-    index = owners.index_of(work, names)
-    found = [index.resolve(name).owner for name in people]
-    members = {
-        each.person.id: each.cluster.key
-        for each in found
-        if each and each.person and each.cluster
-    }
-    named = Counter(members.values())
+    found = _owners_in_clusters(work, people, names)
+    named = Counter(key for key, person in set(found) if person)
     sizes = _cluster_sizes(work)
-    return len(members) == len(people) and all(named[k] == sizes[k] for k in named)
+    return len(found) == len(people) and all(named[k] == sizes[k] for k in named)
 
 
 def _certain_part(
@@ -121,20 +115,25 @@ def _implied_clusters(
     """Return the clusters that "everyone was there" means, or else those that spoke."""
     exceptions = find_all_present(text)
     if exceptions is None:
-        return _clusters_of(work, find_speakers(text), names)
-    absent = _clusters_of(work, exceptions, names)
+        speakers = _owners_in_clusters(work, find_speakers(text), names)
+        return tuple(dict.fromkeys(key for key, person in speakers if person))
+    absent = {key for key, _ in _owners_in_clusters(work, exceptions, names)}
     return tuple(each.key for each in work.active_clusters() if each.key not in absent)
 
 
-def _clusters_of(
-    work: UserUnitOfWork, people: list[str], names: SlackNames
-) -> tuple[str, ...]:
-    if not people:
-        return ()
+def _owners_in_clusters(
+    work: UserUnitOfWork, written: list[str], names: SlackNames
+) -> list[tuple[str, int | None]]:
+    """Return the cluster's key for each known name, with the id if it is a person's."""
+    if not written:
+        return []
     index = owners.index_of(work, names)
-    found = (index.resolve(name).owner for name in people)
-    keys = (each.cluster.key for each in found if each and each.person and each.cluster)
-    return tuple(dict.fromkeys(keys))
+    found = (index.resolve(name).owner for name in written)
+    return [
+        (each.cluster.key, each.person.id if each.person else None)
+        for each in found
+        if each and each.cluster
+    ]
 
 
 def _with_approval(

@@ -11,6 +11,7 @@ from bot.domain.minutes.notes import signals, vocabulary
 from bot.domain.minutes.notes.lines import NotesLine
 from bot.domain.minutes.notes.models import MAX_ITEM_LENGTH, Attendee
 from bot.domain.minutes.notes.participants import attendees, rolls
+from bot.domain.minutes.notes.participants.absences import split_absences
 from bot.domain.minutes.notes.participants.attendees import (
     ADDRESS,
     ENTRY,
@@ -217,6 +218,10 @@ def _parse_text(
     if is_list and (line.label or not (stated or is_subheading)):
         kind = NotesSection.ABSENT if line.checked is False else section
         is_excused = mentions(vocabulary.EXCUSED, _wording(line))
+        if kind is NotesSection.PRESENT:
+            text, absent = split_absences(line.text)
+            line = replace(line, text=text)
+            yield from ((NotesSection.ABSENT, person) for person in absent)
         has_clause = _CLAUSE.search(line.text[:MAX_LIST_LENGTH])
         for person in _parse_line(line, is_running=is_running, is_grouped=is_grouped):
             # "anna" may be a nickname, unlike "thanked them" or a word in a sentence.
@@ -297,17 +302,28 @@ def _with_author(people: Iterable[Attendee], author: str) -> Iterator[Attendee]:
 def _parse_sentences(text: str) -> Iterator[tuple[NotesSection, Attendee]]:
     """Read "Present were Anna and Piet." and "Jo sent apologies."."""
     for sentence in split_statements(text):
-        folded = fold_aligned(sentence[:MAX_ITEM_LENGTH])
-        for section, source in _SENTENCES:
-            if match := pattern(source).fullmatch(folded):
-                names = sentence[slice(*match.span(1))]
-                if source == _NAMES_THEN_ABSENT:
-                    names = _EARLIER_CLAUSE.sub("", names)
-                people = parse_list(names)
-                if people and folded.startswith(" joined me", match.end(1)):
-                    people.append(Attendee("me"))
-                if people and all(map(attendees.is_written_as_name, people)):
-                    yield from _entries(section, people, sentence)
+        rest, absent = split_absences(sentence)
+        # Elsewhere, "Jo was ill" may only explain why something is late.
+        stated = list(_parse_sentence(rest)) if absent else []
+        if any(section is NotesSection.PRESENT for section, _ in stated):
+            yield from stated
+            yield from ((NotesSection.ABSENT, person) for person in absent)
+        else:
+            yield from _parse_sentence(sentence)
+
+
+def _parse_sentence(sentence: str) -> Iterator[tuple[NotesSection, Attendee]]:
+    folded = fold_aligned(sentence[:MAX_ITEM_LENGTH])
+    for section, source in _SENTENCES:
+        if match := pattern(source).fullmatch(folded):
+            names = sentence[slice(*match.span(1))]
+            if source == _NAMES_THEN_ABSENT:
+                names = _EARLIER_CLAUSE.sub("", names)
+            people = parse_list(names)
+            if people and folded.startswith(" joined me", match.end(1)):
+                people.append(Attendee("me"))
+            if people and all(map(attendees.is_written_as_name, people)):
+                yield from _entries(section, people, sentence)
 
 
 def _parse_line(
