@@ -19,7 +19,12 @@ from bot.intents.named_records import (
 from bot.intents.series_breaks import asks_for_break, months_of_break
 from bot.intents.slot_filling import describe_section
 from bot.intents.slots import REFERENCE, find_dates, in_english
-from bot.intents.vote_requests import VOTE_REQUEST, find_poll_alternatives, with_whether
+from bot.intents.vote_requests import (
+    ENDING_A_VOTE,
+    VOTE_REQUEST,
+    find_poll_alternatives,
+    with_whether,
+)
 
 _MAX_LENGTH = 300
 # Only where a request follows it.
@@ -109,6 +114,7 @@ def recognise(
         _series_break(line, catalogue, context)
         or _own_cluster(line, catalogue)
         or _poll_as_survey(line, catalogue)
+        or _ending_a_vote(line, catalogue, context)
         or classify_request(line, catalogue, context)
     )
     recognition = recognise_member_by_email(line, recognition, catalogue) or recognition
@@ -189,6 +195,19 @@ def _poll_as_survey(line: str, catalogue: Catalogue) -> Recognition | None:
     invocation = Invocation("/sig", f"ask {question}", asks_first=True)
     label = fill(intent.label, {"text": question})
     return Recognition(intent.name, [Choice(invocation, label)])
+
+
+def _ending_a_vote(
+    line: str, catalogue: Catalogue, context: Context | None
+) -> Recognition | None:
+    """Lead "withdraw the vote" to the decisions, where a vote has its buttons."""
+    if not ENDING_A_VOTE.match(line) or "/decision" not in catalogue.commands:
+        return None
+    names = ["/decision list"]
+    if context and context.current_polls:
+        names.append("/meeting poll list")
+    choices = [choice_for(name, "", catalogue, context) for name in names]
+    return Recognition(UNCLEAR if names[1:] else names[0], choices)
 
 
 def _promised_action(

@@ -49,6 +49,10 @@ VOTE_REQUEST = re.compile(
     # Without "whether", alternatives would read like one proposal.
     r"(?:whether (?!to |(?:.* )?or ))?(?P<proposal>.+))"
 )
+ENDING_A_VOTE = re.compile(
+    rf"(?i)(?:{_LET_US}|{_ASKING})?(?:please )?(?:withdraw|cancel|stop|close|end)"
+    r" (?:the|this|that|our) (?:written |open )?(?:vote|voting|ballot)\b"
+)
 # In "Can we vote if there is no quorum?", it is a condition.
 _VOTE_IF = re.compile(r"(?i)(?<!\bwe )(?<!\bI )\b((?:vote|ballot)(?: on)?) if ")
 _POLL = re.compile(

@@ -266,3 +266,24 @@ def test_putting_someone_in_a_cluster_adds_no_cluster():
     assert offered("Please put Eva in the Cold Chain cluster") == [
         "/sig members change"
     ]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "withdraw the vote",
+        "cancel the vote on Lyon",
+        "Can you please stop the written vote?",
+        "I want to close the ballot",
+    ],
+)
+def test_ending_a_vote_lists_the_decisions(text):
+    assert offered(text) == ["/decision list"]
+
+
+def test_vote_may_be_a_date_poll_while_one_is_open():
+    found = recognise("close the vote", CATALOGUE, replace(CONTEXT, current_polls=[1]))
+
+    lines = [each.invocation.line for each in found.choices]
+    assert lines == ["/decision list", "/meeting poll 1"]
+    assert not found.is_sure
