@@ -11,6 +11,7 @@ from bot.domain.meetings.models import MeetingFormat
 from bot.domain.meetings.recurrence import Cadence, OnHoliday, Series
 from templates.common.text import mrkdwn, safe_url, truncate
 from templates.common.words import MONTHS, WEEKDAYS, count, long_date, reader_time
+from templates.common.words import series as join_words
 
 _TITLE = 600
 _HOLIDAYS = 400
@@ -88,7 +89,7 @@ def recurrence(series: Series) -> str:
     """
     text = f"{_cadence(series)} at {series.local_time:%H:%M} {zone_label(series.zone)}"
     if series.skip_months:
-        months = ", ".join(MONTHS[month - 1] for month in series.skip_months)
+        months = join_words([MONTHS[month - 1] for month in series.skip_months])
         text += f", except in {months}"
     if series.ends_on is not None:
         text += f", until {long_date(series.ends_on)}"

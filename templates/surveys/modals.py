@@ -116,7 +116,10 @@ def preview(state: SurveyModalState, draft: SurveyDraft) -> View:
     choices = survey_messages.choice_lines(draft.survey)
     lines = [f">{prefix}{mrkdwn(draft.survey.text)}", *choices, head, *recipients]
     names = ", ".join(mrkdwn(truncate(name, _NAME_LIMIT)) for name in unreachable)
-    warning = f":warning: *I have no one to contact at:* {names}. See `/sig members`."
+    warning = (
+        f":warning: *I have no one to contact at:* {names}. Only confirmed members "
+        "are asked. See `/sig members`; newcomers to confirm are on the Home tab."
+    )
     blocks = pack_lines(lines), warning if unreachable else "", forms.note(_NOTE)
     title = "Preview survey"
     return forms.modal(SEND, state, blocks, title=title, submit="Send", close="Back")

@@ -1,16 +1,17 @@
 """A time is shown once, in the reader's zone, unless the date differs elsewhere."""
 
 from dataclasses import replace
-from datetime import datetime
+from datetime import date, datetime, time
 
 import pytest
 
 from bot.domain.group.models import Sig
 from bot.domain.meetings import MeetingStatus
+from bot.domain.meetings.recurrence import Cadence, Series
 from bot.domain.meetings.views import MeetingFilter, MeetingList, MeetingView
 from bot.domain.scheduling.views import MeetingChange, ScheduledMeetings
 from bot.playground import validation as playground_validation
-from templates.meetings import cards
+from templates.meetings import cards, formatting
 from templates.scheduling import messages as meeting_messages
 from templates.scheduling import modals as scheduling_modals
 from templates.scheduling.modals import MeetingModalState
@@ -89,3 +90,19 @@ def test_superseded_post_does_not_imply_new_time():
     text = meeting_messages.superseded(MEETING).text
 
     assert "has been updated (see below).\n<!date^" in text
+
+
+def test_skipped_months_are_listed_as_in_a_sentence():
+    series = Series(
+        title="Meeting",
+        cadence=Cadence.DAY_OF_MONTH,
+        month_day=14,
+        starts_on=date(2026, 9, 14),
+        local_time=time(14),
+        zone="Europe/Brussels",
+        duration_minutes=60,
+        mode="online",
+        skip_months=(7, 8, 12),
+    )
+
+    assert formatting.recurrence(series).endswith("in July, August and December")
