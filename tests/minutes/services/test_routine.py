@@ -784,3 +784,55 @@ def test_task_for_a_meeting_needs_no_article(group):
     draft = group.preview(2, "Anna will draft the agenda for April meeting.").draft
 
     assert [str(item.due) for item in draft.items] == ["2027-04-12"]
+
+
+def test_open_or_earlier_decision_is_not_suggested(group):
+    for sentence in (
+        "We have not decided on the venue yet.",
+        "We did not agree on the logo.",
+        "We couldn't agree on a date.",
+        "We will decide on the budget next time.",
+        "We still have to agree on the licence.",
+        "We need to decide who leads the bid.",
+        "We decided not to decide on the hotel today.",
+        "Last time we agreed to meet monthly.",
+    ):
+        draft = group.preview(2, f"Present: Anna\n\n{sentence}").draft
+
+        assert not draft.overlooked, sentence
+        assert not any(item.selected for item in draft.items), sentence
+
+
+def test_decision_may_mention_what_others_decide(group):
+    for sentence in (
+        "We decided that each cluster will decide on its own fee.",
+        "We decided to drop the hotel, as it did not agree to our price.",
+    ):
+        (item,) = group.preview(2, f"Present: Anna\n\n{sentence}").draft.items
+
+        assert item.selected, sentence
+
+
+def test_members_who_are_named_at_the_top_are_expected(group):
+    cases = {
+        "Anna, Piet and I met on Teams today.": ("ee", "pt"),
+        "Teams call with Anna and Piet, 12 February": ("ee", "pt"),
+        "February notes\n\nIn the call: Piet, Anna": ("pt", "ee"),
+        "Anna and Piet will book the room.": (),
+        "Absent: Anna, Piet": (),
+        "Anna and Piet were ill.": (),
+    }
+    for notes, expected in cases.items():
+        draft = group.preview(2, notes).draft
+
+        assert not draft.attendance.present, notes
+        assert set(draft.expected.present) == set(expected), notes
+
+
+def test_nearly_finished_action_is_not_ticked(group):
+    for status in ("as good as", "practically", "more or less", "90%"):
+        notes = f"Present: Anna\n\nThe registration page is {status} done."
+        draft = group.preview(2, notes).draft
+
+        assert not any(item.selected for item in draft.to_review), status
+        assert draft.to_review

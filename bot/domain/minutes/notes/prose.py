@@ -3,7 +3,7 @@
 import re
 from calendar import month_name
 from collections.abc import Iterator
-from itertools import pairwise
+from itertools import chain, pairwise
 
 from bot.domain.common.folding import fold_aligned
 from bot.domain.common.sentences import sentence_spans
@@ -82,6 +82,11 @@ _ALL_PRESENT = re.compile(
     r"(?(label)(?: present)?"
     r"|(?: was| were| is| are)? (?:present|there|here|came|attended))"
     r"(?:,? (?:except|but|apart from) (?P<absent>[^.;\n]+)|(?=[.,;)!]|$))"
+)
+_SEVERAL_NAMES = re.compile(r"\b[A-ZÀ-Þ]\w+(?:(?:,|,? and| &)? [A-ZÀ-Þ]\w*)+")
+_NO_ROLL_CALL = (
+    f"{vocabulary.ABSENT}|{vocabulary.NOT_A_ROLL}|{vocabulary.UNDERTAKING}"
+    "|not|no|without|ill|sick|missing|sorry"
 )
 _PROGRESS = (
     r"(?:is|are|was|were|ha(?:s|ve))(?:n.t)?"
@@ -171,6 +176,14 @@ def is_undecided(sentence: str) -> bool:
     """Whether a sentence says that a question is still open."""
     is_open = pattern(rf"\b{vocabulary.LEFT_OPEN}\b").search(fold_aligned(sentence))
     return bool(is_open) or sentence.endswith("?")
+
+
+def decides_nothing_now(sentence: str) -> bool:
+    """Whether a sentence leaves a question open, or recalls an earlier decision."""
+    text = fold_aligned(sentence)
+    verb = pattern(rf"\b{vocabulary.DECIDED}\b").search(text)
+    is_recalled = verb and not motions.is_about_this_meeting(text[: verb.start()])
+    return is_undecided(sentence) or bool(is_recalled)
 
 
 def is_commitment(sentence: str, people: NameRecogniser) -> bool:
@@ -312,6 +325,19 @@ def opens_with_all_present(text: str, clusters: int) -> bool:
         return False
     # After a colon, it may be about anything: "Photos: all there".
     return match["count"] in {None, str(clusters)} and not match[0].startswith(":")
+
+
+def find_names_at_top(text: str) -> list[str]:
+    """Return the names in an opening such as "Teams call with Anna and Piet"."""
+    lines = plain_lines(text[:_MAX_TOPIC])
+    lists = (
+        names
+        for sentence in chain.from_iterable(map(split_statements, lines))
+        if not vocabulary.mentions(_NO_ROLL_CALL, sentence)
+        for names in _SEVERAL_NAMES.findall(sentence)
+    )
+    found = (re.split(",? and |, | & ", names) for names in lists)
+    return [name for names in found if names[1:] for name in names]
 
 
 def find_speakers(text: str) -> list[str]:

@@ -48,6 +48,7 @@ _IN_DOUBT = (
     "|no(?! (?:comment|change|amend|longer))"
     "|nor|nobody|none|never|nothing|be|when|once|until|whether|should|would|could"
     "|will|must|in part|half|some|first(?= )|almost|nearly|asked(?! the)|hopes?|thinks?"
+    "|as good as|practically|more or less"
     f"|gets?|wants?|needs?|{vocabulary.DEADLINE}"
 )
 

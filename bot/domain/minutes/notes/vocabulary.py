@@ -319,7 +319,9 @@ GROUP = _any("""we, they, everyone, all,
     (?:the )?(?:directors|governors|assembly|cllrs)""")
 LEFT_OPEN = _any("""(?:left|remains?|still) (?:open|unresolved|undecided),
     (?:needs?|requires?) (?:further|more) discussion, no decision, to be decided,
-    not (?:yet )?(?:been )?(?:decided?|agreed)""")
+    not (?:yet )?(?:been |to )?(?:decided?|agreed),
+    we (?:still )?(?:could|did|have|can) ?n.?t (?:yet )?(?:agree|decide)d?,
+    we (?:still )?(?:will|must|(?:have|need) to) (?:agree|decide)""")
 # Agreeing on these is not a decision for the group's register.
 PROCEDURAL = _any("""(?:approved|adopted) the (?:[a-z']+ )?(?:minutes|agenda),
     (?:last|previous) (?:meeting|time|month|year), to (?:reconvene|meet again), to

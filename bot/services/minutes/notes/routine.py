@@ -17,7 +17,9 @@ from bot.domain.minutes.drafts import NotesDraft, NotesItem
 from bot.domain.minutes.imports import NotesItemKind, merge_attendance
 from bot.domain.minutes.notes.prose import (
     NEXT_DATE,
+    decides_nothing_now,
     find_all_present,
+    find_names_at_top,
     find_speakers,
     opens_with_all_present,
 )
@@ -112,11 +114,12 @@ def _cluster_sizes(work: UserUnitOfWork) -> Counter[str]:
 def _implied_clusters(
     work: UserUnitOfWork, text: str, names: SlackNames
 ) -> tuple[str, ...]:
-    """Return the clusters that "everyone was there" means, or else those that spoke."""
+    """Return the clusters that "everyone was there" means, or else those named."""
     exceptions = find_all_present(text)
     if exceptions is None:
-        speakers = _owners_in_clusters(work, find_speakers(text), names)
-        return tuple(dict.fromkeys(key for key, person in speakers if person))
+        written = [*find_names_at_top(text), *find_speakers(text)]
+        found = _owners_in_clusters(work, written, names)
+        return tuple(dict.fromkeys(key for key, person in found if person))
     absent = {key for key, _ in _owners_in_clusters(work, exceptions, names)}
     return tuple(each.key for each in work.active_clusters() if each.key not in absent)
 
@@ -210,5 +213,6 @@ def _is_suggested(item: NotesItem) -> bool:
         for ref in mentioned_approvals(f"{item.agenda_item}\n{item.text}")
     )
     is_old = item.is_review and (reports.is_report(item) or not item.owners)
-    is_remark = is_old or mentions(NEXT_DATE, item.text)
+    is_unsettled = item.is_decision and decides_nothing_now(item.text)
+    is_remark = is_old or is_unsettled or mentions(NEXT_DATE, item.text)
     return is_open and not (is_ruled_out or is_remark or is_approval)
