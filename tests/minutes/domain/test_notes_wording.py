@@ -369,3 +369,56 @@ def test_remark_on_an_attendee_is_no_absence(notes):
 
     assert names(parsed.present) == ["Anna", "Piet"]
     assert not parsed.absent
+
+
+@pytest.mark.parametrize("rest", ["nothing heard from Jo", "Jo joins in March"])
+def test_apology_may_be_followed_by_anything(rest):
+    notes = parse(f"Attending: Anna, Piet. Eva sent apologies, {rest}.")
+
+    assert names(notes.absent) == ["Eva"]
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "Anna - proofread the intro, for next meeting",
+        "Anna proofread the intro, next meeting",
+        "Anna will proofread the intro, no date yet",
+    ],
+)
+def test_remark_on_the_date_is_no_part_of_a_task(line):
+    (action,) = parse(f"Present: Anna, Piet\n\nAction: {line}").actions
+
+    assert (action.text, action.owners) == ("Proofread the intro", ("Anna",))
+
+
+def test_task_may_be_for_the_next_meeting():
+    (action,) = parse("Action: Anna to book a room for next meeting").actions
+
+    assert action.text == "Book a room for next meeting"
+
+
+@pytest.mark.parametrize("subject", ["Aim", "Plan", "Target", "Objective"])
+def test_aim_is_no_task(subject):
+    assert not parse(f"{subject} is to have something for the conference.").actions
+
+
+def test_agreement_needs_no_that():
+    decision = "Agreed we stick to diabetes for the first year"
+
+    assert ticked_decisions(f"Long discussion.\n{decision}.") == [decision]
+
+
+@pytest.mark.parametrize("assent", ["everybody OK with that", "all fine with it"])
+def test_general_assent_suggests_a_decision(assent):
+    (decision,) = parse(f"Workshop in Ghent, {assent}.").decisions
+
+    assert decision.text.startswith("Workshop in Ghent")
+
+
+@pytest.mark.parametrize("status", ["drop", "Drop it", "cancel"])
+def test_status_may_be_an_instruction_to_drop(status):
+    header = "| No. | Action | Who | Status |\n|--|--|--|--|\n"
+    (action,) = parse(f"{header}| A-5 | Ask the ministry | Anna | {status} |").actions
+
+    assert action.is_cancelled

@@ -39,7 +39,10 @@ _TAKES_PEOPLE = re.compile(
 )
 _RAISED = rf"\b{vocabulary.RAISED}(?: on| am)?:? $"
 # That is when an action without a date is due.
-_BY_NEXT_MEETING = re.compile(r",? (?:by|until|before) (?:the )?next meeting(?=[).]*$)")
+_BY_NEXT_MEETING = re.compile(
+    r"(?:(?:,? (?:by|until|before)|,(?: for)?) (?:the )?next meeting"
+    r"|, no (?:date|deadline)(?: yet)?)(?=[).]*$)"
+)
 _MAX_CLAUSES = 12
 _NUMERIC_DAY = re.compile(
     r"(?<![\d./-])(\d\d?)[./-](0?[1-9]|1[0-2])\b(?:[./-](?:20)?(\d\d)\b|\.)?"

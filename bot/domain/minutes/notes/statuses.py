@@ -27,6 +27,7 @@ _STATUS = (
     r"|a la|au)\b)"
 )
 _FINAL_STATUS = rf"{vocabulary.STATUS}[^:]{{0,20}}: .{{1,300}}\. {LEAD}({STATE})\.?"
+_DROP_IT = r"(?:drop|cancel)(?: it| this)?\.?"
 UNCLEAR = "unclear"
 _CLOSED = f"(?:{vocabulary.DONE}|{vocabulary.CANCELLED})"
 # "Completed in May" is complete, unlike "Completed in draft" or "Done, but ...".
@@ -64,6 +65,8 @@ def may_close(remark: str) -> bool:
 def status_of(text: str) -> str:
     """Return the status that a line or a cell starts or ends with, if any."""
     folded = fold_aligned(text)
+    if pattern(_DROP_IT).fullmatch(folded):
+        return "dropped"
     match = pattern(_STATUS).match(folded) or pattern(_FINAL_STATUS).fullmatch(folded)
     if match and pattern(_CLOSED).fullmatch(match[1]) and is_qualified(text):
         return UNCLEAR

@@ -361,14 +361,16 @@ VERBS = _set("""accept add address adjust agree align allow analyse analyze anno
     remove rename reply report request research resolve respond return review revise
     revisit rewrite run schedule see send set share show sign speak start submit suggest
     summarise summarize subscribe support switch sync take talk tell test think track
-    transfer try invoice order pay print phone translate buy cancel
+    transfer try invoice order pay print phone translate buy cancel proofread shorten
+    simplify rework recruit reserve evaluate
     update upgrade upload use verify volunteer vote wait work write""")
 # Capitalised words that start sentences but are not names.
 NOT_NAMES = VERBS | _set("""a an the this that these those there it its we i you they he
     she our my your their if when once then also and but or so not no yes how what who
     why which where some someone somebody anyone nobody need needs maybe perhaps please
     let's in on at for to by with from as after before next new note notes status action
-    actions item topic question answer idea goal issue problem proposal option example
+    actions item topic question answer idea goal aim target objective
+    issue problem proposal option example
     result reminder optional ongoing done pending urgent general other owner required
     agreement decision suggestion needed taken plan list log here thanks welcome tbd tbc
     pr ai asap monday tuesday wednesday thursday friday il elle nous ce cela le la les

@@ -42,7 +42,9 @@ _UNMARKED = frozenset({"", "-", "N", "A", "No"})
 _WITH_ADDRESS = re.compile(r"^([A-ZÀ-Þ-]{2,}), ([\w-]+), \d.*")
 _SEVERAL = "(?=.* (?:and|und|et|en|y) |[^,]*,[^,]*,)"
 _NEXT_CLAUSE = "(?:,? (?:and|but|while)|,) "
-_REASON = r"(?:,? (?:because|due to|owing to|(?:as |since )?(?:s?he|they))\b.*| \(.*)?"
+_REASON = (
+    r"(?: (?:because|due to|owing to|(?:as |since )?(?:s?he|they))\b.*| \(.*|, .*)?"
+)
 _WERE_ABSENT = vocabulary.WERE_ABSENT + _REASON
 _HOW_OR_WHEN = (
     r"(?: (?:today|this (?:morning|afternoon|time)|online|remotely|in person|too|late"
