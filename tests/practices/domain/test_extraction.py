@@ -467,3 +467,21 @@ def test_text_after_an_opening_request_starts_with_a_capital(typed, expected):
 
     assert practice == extract_practice(f"{expected} {rest}")
     assert f"{expected} wards" in str(practice)
+
+
+@pytest.mark.parametrize(
+    "opening",
+    [
+        "Something from our side that may be useful for the paper -",
+        "An example for the white paper:",
+        "Here is one from us:",
+    ],
+)
+def test_informal_opening_is_not_part_of_the_title(opening):
+    assert extract_practice(f"{opening} Night nurses\n{BODY}").title == "Night nurses"
+
+
+def test_title_may_begin_like_an_opening():
+    title = "One stop shop for the paper industry - a pilot"
+
+    assert extract_practice(f"{title}\n{BODY}").title == title

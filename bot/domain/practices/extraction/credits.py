@@ -30,10 +30,13 @@ _COVERING_NOTE = re.compile(
     r"(?:\s+(?:here(?: is|.s)|please find|below is|attached is)"
     r"[^.:\d\n]{,60}[.:]?)? *\n"
 )
+_FROM_US = "(?:from (?:us|our side)|for the (?:white )?paper)"
 _WISH_TO_SHARE = re.compile(
-    r"(?i)^(?:(?:(?:I|we)(?: want| would like|.d like) to (?:share|submit)"
+    r"(?i)^(?:(?:(?:(?:I|we)(?: want| would like|.d like) to (?:share|submit)"
     r"|here(?: is|.s)|this is) (?:a|my|our)|our) (?:good |best |new )?practice"
-    r"(?: from us| for the (?:white )?paper)?(?: ?:| [-\u2013])\s++(?=\S)"
+    rf"(?: {_FROM_US})?"
+    rf"|(?:something|here(?: is|.s)|an example|one)(?: \w+){{,12}} {_FROM_US})"
+    r"(?: ?:| [-\u2013])\s++(?=\S)"
 )
 # Unlike a link or an address.
 _PLAIN_WORD = re.compile(r"[^\W\d_][\w'\u2019-]*[,:]?\s")
