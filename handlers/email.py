@@ -24,14 +24,15 @@ def mail_command(request: Request, _: str) -> None:
 
 
 def invite_command(request: Request, text: str) -> None:
-    """Open the form for someone without Slack, with the typed name and address."""
+    """Open the form for someone without Slack, with the details that were typed."""
     words = text.split() or [""]
     at = next((at for at, word in enumerate(words) if "@" in word), 0)
     name = " ".join(words[:at]).rstrip(",:")
     request.require(Permission.MANAGE_MEMBERS)
     _require_mail(request)
-    _open_invitation(request, words[at].strip("<>(),;."), name)
-    request.report_unused(" ".join(words[at + 1 :]))
+    unused, _, cluster = " ".join(words[at + 1 :]).partition("from ")
+    _open_invitation(request, words[at].strip("<>(),;."), name, cluster)
+    request.report_unused(unused.strip())
 
 
 def _open(request: Request) -> None:
@@ -44,11 +45,13 @@ def _open(request: Request) -> None:
         _open_invitation(request)
 
 
-def _open_invitation(request: Request, address: str = "", name: str = "") -> None:
+def _open_invitation(
+    request: Request, address: str = "", name: str = "", cluster: str = ""
+) -> None:
     if clusters := request.read(members.role_form, user_id="").clusters:
         request.open_modal(
             subscription_views.other_form(
-                request.new_modal_state(), clusters, address, name
+                request.new_modal_state(), clusters, address, name, cluster
             )
         )
     else:

@@ -29,6 +29,7 @@ _CAPITALISED = r"[^\W\d_a-z][\w'-]+"
 _NAME = re.compile(
     rf"\b{_CAPITALISED}(?: (?:(?:v[ao]n|de[lnr]?|d[ai]|la) )*{_CAPITALISED}){{,3}}"
 )
+_CLUSTER = re.compile(rf"\bfrom (?!Slack\b){_NAME.pattern}")
 
 
 def recognise_member_by_email(
@@ -48,6 +49,8 @@ def recognise_member_by_email(
     if "/sig" not in catalogue.commands:
         return None
     person = [*_invitee(words), address[0]] if address else []
+    if address and (cluster := _CLUSTER.search(words)):
+        person.append(cluster[0])
     about = " ".join(["invite-by-email", *person])
     invocation = Invocation("/sig", about, asks_first=True)
     choices = [Choice(invocation, "Add a member who takes part by email")]

@@ -5,8 +5,10 @@ from collections.abc import Sequence
 from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
 
+from bot.domain.common.names import matches
 from bot.domain.group.clusters import Cluster
 from bot.domain.group.mailboxes import Mailbox, Subscriptions
+from bot.domain.group.members import NAME_LIMIT as CLUSTER_NAME_LIMIT
 from bot.domain.meetings.calendars import EMAIL_LIMIT, NAME_LIMIT
 from templates.common import buttons, forms
 from templates.common.button_values import ButtonValue
@@ -27,8 +29,7 @@ CONFIRMATION_SENT = paragraph(
     "confirmed."
 )
 _CLUSTER_HINT = (
-    "If their cluster isn't listed, add it first with /sig clusters add. To invite "
-    "someone who doesn't belong to one, use /meeting guests instead."
+    "To invite someone who doesn't belong to a cluster, use /meeting guests instead."
 )
 _MAX_ROWS = 40
 _CONFIRM_REMOVE = Confirm(
@@ -89,9 +90,12 @@ def other_form(
     clusters: Sequence[Cluster],
     address: str = "",
     name: str = "",
+    cluster: str = "",
 ) -> View:
     """Return the modal for adding a cluster representative who uses email."""
     names = {c.key: c.name for c in clusters}
+    found = matches(cluster, [(c.name, c.key) for c in clusters]) if cluster else ()
+    selected = found[0] if len(found) == 1 else None
     blocks = (
         forms.text(
             "name",
@@ -100,10 +104,15 @@ def other_form(
             limit=NAME_LIMIT,
             required=True,
         ),
-        forms.menu(
-            "cluster", "Cluster", names, None, hint=_CLUSTER_HINT, required=True
-        ),
         _address(address[:EMAIL_LIMIT] or None),
+        forms.menu("cluster", "Cluster", names, selected, hint=_CLUSTER_HINT),
+        forms.text(
+            "new_cluster",
+            "Or a new cluster",
+            None if found else cluster[:CLUSTER_NAME_LIMIT] or None,
+            limit=CLUSTER_NAME_LIMIT,
+        ),
+        forms.country(None, hint="Only needed for a new cluster."),
     )
     return forms.modal(OTHER, state, blocks, title="Take part by email", submit="Send")
 

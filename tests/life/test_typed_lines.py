@@ -5,7 +5,7 @@ import pytest
 from templates.common import forms
 from templates.common.forms import read_values
 
-from life.people import SlackPerson
+from life.people import Person, SlackPerson
 from life.rules import membership
 
 pytestmark = pytest.mark.extended
@@ -406,4 +406,21 @@ def test_request_to_add_a_member_without_slack_fills_in_their_form(group):
 
     values = read_values(chair.client.view)
     assert (values["name"], values["email"]) == ("Henrik Fiktiv", "henrik@example.org")
-    assert "cluster" in values
+    assert values["new_cluster"] == "Nordic Care Cluster"
+
+    chair.client.options("country", "Sweden")
+    chair.client.fill({"country": "SE", "email": Person(group).address})
+    chair.do("sends the form", chair.client.submit)
+
+    query = "SELECT country FROM organisation WHERE name = 'Nordic Care Cluster'"
+    assert group.bot.values(query) == ["SE"]
+
+
+def test_cluster_of_a_member_without_slack_is_preselected(group):
+    (name, *_) = group.bot.values("SELECT name FROM organisation ORDER BY id")
+    (key, *_) = group.bot.values("SELECT key FROM organisation ORDER BY id")
+
+    chair = group.chair.type(f"/sig invite-by-email Jo jo@example.org from {name}")
+
+    values = read_values(chair.client.view)
+    assert (values["cluster"], values["new_cluster"] or "") == (key, "")

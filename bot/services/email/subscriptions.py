@@ -1,5 +1,6 @@
 """Email subscriptions: request, confirm by link, and unsubscribe."""
 
+from dataclasses import replace
 from datetime import datetime
 
 from sqlmodel import Session
@@ -7,7 +8,10 @@ from sqlmodel import Session
 from bot.domain.common.clock import Clock
 from bot.domain.common.errors import InvalidInputError, NotFoundError
 from bot.domain.common.form_input import FormReader, FormValues
+from bot.domain.common.names import same_as
 from bot.domain.common.permissions import Permission, Role
+from bot.domain.group.cluster_profiles import BLANK, check_country
+from bot.domain.group.clusters import Cluster
 from bot.domain.group.mailboxes import (
     LinkPurpose,
     Mailbox,
@@ -15,13 +19,15 @@ from bot.domain.group.mailboxes import (
     Subscriptions,
     parse_token,
 )
+from bot.domain.group.members import NAME_LIMIT as _CLUSTER_NAME_LIMIT
 from bot.domain.group.models import Membership, Person
 from bot.domain.meetings.calendars import NAME_LIMIT, parse_email_address
 from bot.services.email import notifications as email_notifications
+from bot.services.group import clusters
 from bot.services.group.callers import Caller
 from bot.services.group.members.commands import end_membership
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
-from storage.common.database import Database
+from storage.common.database import Database, lock_globally
 from storage.group import mailboxes as mailbox_rows
 from storage.group import members as member_rows
 from storage.group import restored_links
@@ -62,18 +68,24 @@ def subscribe(work: UserUnitOfWork, *, address: str) -> None:
 
 @command(Permission.MANAGE_MEMBERS)
 def invite(work: UserUnitOfWork, *, values: FormValues) -> None:
-    """Invite someone without Slack to represent a cluster; one person per address."""
+    """Invite someone without Slack to represent a cluster; one person per address.
+
+    A cluster that is named instead of selected is added, unless it exists.
+    """
     session = work.session
     sig_id = work.sig.id
     form = FormReader(values)
+    if form.raw("new_cluster"):
+        lock_globally(session)
     sig_rows.lock(session, sig_id)
-    cluster_ids = {c.key: c.id for c in work.active_clusters()}
     name = form.line("name", NAME_LIMIT, missing="Please enter a name or a role.") or ""
-    if form.raw("cluster") not in cluster_ids:
-        form.add_error("cluster", "Please select one of the group's clusters.")
+    cluster = _read_cluster(work, form)
     form.raise_errors()
     address = parse_email_address(form.raw("email"))
-    cluster_id = cluster_ids[form.raw("cluster")]
+    if not cluster.id:
+        work.require(Permission.MANAGE_CLUSTERS)
+        cluster = clusters.insert(work, cluster)
+    cluster_id = cluster.id
     by_address = {
         mailbox.address.lower(): mailbox.member
         for mailbox in mailbox_rows.of_group(session, sig_id).values()
@@ -97,6 +109,24 @@ def invite(work: UserUnitOfWork, *, values: FormValues) -> None:
     member_rows.set_membership(session, membership)
     work.audit("added", "person", person.id)
     _request_confirmation(work, person.id, address)
+
+
+def _read_cluster(work: UserUnitOfWork, form: FormReader) -> Cluster:
+    """Return the selected cluster or the named one, which may not be stored yet."""
+    active = {each.key: each for each in work.active_clusters()}
+    name = form.line("new_cluster", _CLUSTER_NAME_LIMIT)
+    if not name:
+        if form.raw("cluster") not in active:
+            form.add_error("cluster", "Please select a cluster, or name a new one.")
+        return active.get(form.raw("cluster"), BLANK)
+    known = same_as(name, [(each.name, each) for each in work.clusters()])
+    if form.raw("cluster") not in {"", known.key if known else ""}:
+        form.add_error("new_cluster", "Please select a cluster or name one, not both.")
+    elif known and known.key not in active:
+        form.add_error("new_cluster", "That is the name of a former cluster.")
+    elif not known and check_country(form.raw("country")):
+        form.add_error("country", "Please select the new cluster's country.")
+    return known or replace(BLANK, name=name, country=form.raw("country"))
 
 
 @command(None)

@@ -85,11 +85,16 @@ def add(work: UserUnitOfWork, *, nonce: str, typed: FormValues) -> Cluster:
     """Add a cluster from step 1 of the form; idempotent per ``nonce``."""
     lock_globally(work.session)
     form = FormReader(typed)
-    sig_id = work.sig.id
     new = cluster_profiles.read_basics(form, cluster_profiles.BLANK)
     if not work.claim_idempotency_key("cluster", nonce):
         return find_already_added("cluster", new.name, work.clusters())
     _check_names(work, form, new)
+    return insert(work, new)
+
+
+def insert(work: UserUnitOfWork, new: Cluster) -> Cluster:
+    """Store a validated cluster under a new key; the caller holds the global lock."""
+    sig_id = work.sig.id
     slug = names.slug(new.acronym or new.name, _KEY_LIMIT) or "cluster"
     key = names.unique_slug(f"cl-{slug}", cluster_rows.taken_keys(work.session, sig_id))
     added = cluster_rows.add_cluster(work.session, sig_id, replace(new, key=key))

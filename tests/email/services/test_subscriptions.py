@@ -273,3 +273,50 @@ def test_vote_is_emailed_once_the_recipient_is_confirmed(group):
         stored.update(group.database, "membership", {"is_confirmed": is_confirmed})
         notifications.enqueue_due(group.database, group.clock)
         assert ("vote" in purposes(group)) is is_confirmed
+
+
+def cluster_names(group):
+    return stored.column(group.database, "organisation.name")
+
+
+def test_invitation_adds_a_new_cluster_once(group):
+    before = cluster_names(group)
+
+    invite(group, cluster="", new_cluster="Fjord Port", country="NO")
+    invite(group, cluster="", new_cluster="fjord port")
+
+    assert cluster_names(group) == [*before, "Fjord Port"]
+    (mailbox,) = (each for each in others(group) if each.address == ADDRESS)
+    ids = stored.column(group.database, "organisation.id")
+    assert mailbox.member.membership.cluster_id == ids[-1]
+
+
+@pytest.mark.parametrize(
+    ("changes", "field"),
+    [
+        ({"new_cluster": ""}, "cluster"),
+        ({"country": ""}, "country"),
+        ({"cluster": "ee"}, "new_cluster"),
+        ({"new_cluster": "x" * 200}, "new_cluster"),
+        ({"email": "Anna@example.org"}, "email"),
+    ],
+)
+def test_refused_invitation_adds_no_cluster(group, changes, field):
+    before = cluster_names(group)
+    values = {"cluster": "", "new_cluster": "Fjord Port", "country": "NO"} | changes
+
+    with pytest.raises(InvalidInputError) as error:
+        invite(group, **values)
+
+    assert field in error.value.fields
+    assert cluster_names(group) == before
+
+
+def test_invitation_does_not_revive_a_former_cluster(group):
+    name, *_ = cluster_names(group)
+    stored.update(group.database, "organisation", {"status": "dissolved"})
+
+    with pytest.raises(InvalidInputError) as error:
+        invite(group, cluster="", new_cluster=name, country="NO")
+
+    assert "former" in error.value.fields["new_cluster"]

@@ -33,6 +33,7 @@ ALTERNATIVES = {
     ("comment_new", "text"),  # or suggested wording
     ("comment_position", "text"),
     ("decision_votes", "for"),  # or enough other votes for a quorum
+    ("mail_other", "cluster"),  # or a new one
     ("outline_new", "title"),  # or a standard section
     ("poll_new", "day_1"),  # or any two other options
     ("practice_import", "file"),  # or a pasted table
@@ -45,7 +46,7 @@ ALTERNATIVES = {
 # Every other form must be reached: add its button to `form_openers`.
 WITHOUT_OPTIONAL_INPUTS = {
     *("action_which_group", "home_which_group", "edition_withdraw"),
-    *("mail_other", "mail_own", "meeting_rule_preview", "poll_new_zone"),
+    *("mail_own", "meeting_rule_preview", "poll_new_zone"),
     *("practice_alike", "spreadsheet_columns"),
 }
 # Only modals that an earlier release opened submit these.

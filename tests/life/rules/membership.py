@@ -54,7 +54,7 @@ def _add_guest(group):
 def _add_email_member(group):
     person = Person(group)
     chair = group.chair.type("/sig mail").press("mail_other")
-    chair.submit(name=person.name, email=person.address)
+    chair.submit(name=person.name, email=person.address, cluster=..., new_cluster="")
     person.visit(group.pick(person.links("agree")), do="send")
 
 
