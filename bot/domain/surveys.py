@@ -50,8 +50,8 @@ QUESTION = "question"
 _NAME = r"[A-ZÀ-Þ][\w-]+(?: [A-ZÀ-Þ][\w-]+){,2}"
 # After any other word, the first name may be only the end of a longer choice.
 _NAMES = re.compile(
-    rf"(?:^|(?<=[:,] )|(?<= in )|(?<= to )){_NAME}(?:, (?:in |to )?{_NAME}){{,8}}"
-    rf",? or (?:in |to )?{_NAME}(?=(?: for [^,?]+)?\??$)"
+    rf"(?:^|(?<=[:,?] )|(?<= in )|(?<= to )){_NAME}(?:, (?:in |to )?{_NAME}){{,8}}"
+    rf",? or (?:in |to )?(?:{_NAME}|online)(?=(?: for [^,?]+)?\??$)"
 )
 # "Do you have contacts in Spain or Portugal?" offers no choice.
 _YES_OR_NO = re.compile(r"(?i)(?:do(?:es)?|did|ha(?:s|ve)|is|are|can|could|who)\b")
@@ -285,7 +285,7 @@ def _named_choices(question: str) -> tuple[str, ...]:
     names = _NAMES.search(question[:TEXT_LIMIT])
     if names is None or _YES_OR_NO.match(question):
         return ()
-    return tuple(re.findall(_NAME, names[0]))
+    return tuple(re.findall(f"{_NAME}|online$", names[0]))
 
 
 def read_closing_date(form: FormReader, today: date) -> date:

@@ -77,9 +77,19 @@ _TAKE_OVER = re.compile(
     r"(?i)(?:I(?:['\u2019]ll| will| can| could)?|let me|(?:can|could|may) I) "
     r"take (?:over )?A-\d+ (?:over )?(?:from|for) (?!.*\b(?:give|assign|pass|hand)\b)"
 )
+CHANGED_CLUSTER = (
+    r"(?:ha(?:s|ve) )?(?:(?:moved|switched|changed) to (?:another|a \w+) cluster"
+    r"|(?:switched|changed) clusters?\b(?! \w))"
+)
 _PUT_IN_CLUSTER = re.compile(
     r"(?i)(?:can you |could you )?(?:please )?(?:put|move) (?-i:[A-Z<]\S+)(?: \S+)? "
     r"(?:in|to|into) (?:cluster [^,.]+|[^,.]+ cluster)\W*"
+    rf"|(?-i:[A-Z<]\S+)(?: \S+)? {CHANGED_CLUSTER}.*"
+)
+# As a noun, "draft" asks for the file.
+_DRAFT_THE_PAPER = re.compile(
+    r"(?i)(?:(?:can|could) you |let.s )?(?:please )?(?:re)?draft (?:the|our|a) "
+    r"(?:white ?)?paper(?:,? (?:now|again|please))*\W*"
 )
 _BARE_HANDOVER = re.compile(
     r"(?i)(?:\w+,? )?(?:t?here (?:you (?:go|are)|it is|they are)|attached|voil[aà])\W*"
@@ -131,6 +141,7 @@ def classify_request(
     exact = "/meeting agenda …" if _AGENDA_REQUEST.fullmatch(line) else exact
     exact = "/meeting template" if _TEMPLATE.search(line) else exact
     exact = "/sig members change" if _PUT_IN_CLUSTER.fullmatch(line) else exact
+    exact = "/whitepaper draft" if _DRAFT_THE_PAPER.fullmatch(line) else exact
     exact = "/action take" if _TAKE_OVER.match(line) else exact
     exact = "/action cancel" if REASON_THEN_CANCEL.fullmatch(line) else exact
     is_vote = VOTE_REQUEST.fullmatch(line)

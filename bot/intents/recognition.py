@@ -7,7 +7,7 @@ from bot.domain.common.text import normalise_line
 from bot.domain.whitepaper.sections import WHOLE_PAPER, split_comment
 from bot.intents.catalogue import UNCLEAR, Catalogue, fill
 from bot.intents.choices import Choice, Invocation, Recognition, choice_for
-from bot.intents.classification import classify_request
+from bot.intents.classification import CHANGED_CLUSTER, classify_request
 from bot.intents.context import Context
 from bot.intents.invitations import recognise_member_by_email
 from bot.intents.named_records import (
@@ -16,7 +16,7 @@ from bot.intents.named_records import (
     recognise_named_record,
     recognise_own_action,
 )
-from bot.intents.series_breaks import asks_for_break, months_of_break
+from bot.intents.series_breaks import asks_for_break, changes_schedule, months_of_break
 from bot.intents.slot_filling import describe_section
 from bot.intents.slots import REFERENCE, find_dates, in_english
 from bot.intents.vote_requests import (
@@ -58,6 +58,7 @@ _OWN_CLUSTER = re.compile(
     r"(?i)(?:my|our) cluster is (?:called )?(?-i:[A-Z])"
     r"|.*\b(?:change|choose|select|set) my cluster\W*$"
     r"|(?=.*\bcluster\b).*\b(?:put|move) me (?:in|to|into)\b"
+    rf"|I(?:.ve)? {CHANGED_CLUSTER}"
 )
 _BALLOT = re.compile(r"\b(?:poll|survey|vote)\b")
 _PROMISE = re.compile(
@@ -112,6 +113,7 @@ def recognise(
         return Recognition(name, [choice_for(name, "", catalogue, context)])
     recognition = (
         _series_break(line, catalogue, context)
+        or _new_schedule(line, catalogue, context)
         or _own_cluster(line, catalogue)
         or _poll_as_survey(line, catalogue)
         or _ending_a_vote(line, catalogue, context)
@@ -175,6 +177,18 @@ def _series_break(
     about = f"reminders skip {months}" if months else "reminders"
     invocation = Invocation("/meeting", about, asks_first=True)
     label = "Open the meeting series to choose the months to skip"
+    return Recognition(invocation.line, [Choice(invocation, label)])
+
+
+def _new_schedule(
+    line: str, catalogue: Catalogue, context: Context | None
+) -> Recognition | None:
+    """Recognise "from now on we meet on Thursdays" as a change to the series."""
+    is_change = context and changes_schedule(line, context.upcoming)
+    if not is_change or "/meeting" not in catalogue.commands:
+        return None
+    invocation = Invocation("/meeting", "reminders", asks_first=True)
+    label = "Open the meeting series to change its schedule"
     return Recognition(invocation.line, [Choice(invocation, label)])
 
 

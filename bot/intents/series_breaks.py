@@ -1,10 +1,10 @@
-"""Recognises a request for a break in the meeting series."""
+"""Recognises a request for a break in the meeting series, or for a new schedule."""
 
 import re
 from collections.abc import Sequence
 
 from bot.domain.meetings import Meeting
-from bot.intents.slots import MONTHS
+from bot.intents.slots import MONTHS, WEEKDAYS
 
 _MONTH = re.compile(rf"(?i)\b(?<!we )(?:{'|'.join(MONTHS)})\b")
 _SEASON = r"(?:summer|winter|christmas|easter|holidays?)"
@@ -33,6 +33,22 @@ _OTHER_SUBJECT = re.compile(
     r"|\b(?:on|no|before|after) (?:the |a |our )?(?:\w+ )?break\b"
     r"|(?:not|n.t) (?:cancel|skip|stop|pause|suspend)"
 )
+_WEEKDAY = f"(?:{'|'.join(WEEKDAYS)})"
+_RHYTHM = rf"\b(?:{_WEEKDAY}s|(?:every|first|second|third|fourth|last) {_WEEKDAY})\b"
+_NEW_SCHEDULE = re.compile(
+    r"(?i)(?:(?:can|could) (?:you|we) |let.s |I (?:want|need) to )?(?:please )?"
+    r"(?:change|edit|move|shift) (?:"
+    r"(?:the|our) (?:meeting )?schedule\W*$"
+    r"|(?:all(?: the| our)?|the|our) (?:monthly |future )?meetings to "
+    rf"|(?:the|our) monthly (?:meeting|call) to .*{_RHYTHM})"
+    r"|(?=.*\b(?:from now on|in future)\b)(?:from now on,? |in future,? )?"
+    rf"we(?: will|.ll)? meet .*(?:{_WEEKDAY}|\d)"
+)
+
+
+def changes_schedule(line: str, upcoming: Sequence[Meeting]) -> bool:
+    """Whether a line asks to move a whole series, rather than one meeting."""
+    return bool(upcoming and upcoming[0].series_id and _NEW_SCHEDULE.match(line))
 
 
 def asks_for_break(line: str, upcoming: Sequence[Meeting]) -> bool:

@@ -56,8 +56,9 @@ ENDING_A_VOTE = re.compile(
 # In "Can we vote if there is no quorum?", it is a condition.
 _VOTE_IF = re.compile(r"(?i)(?<!\bwe )(?<!\bI )\b((?:vote|ballot)(?: on)?) if ")
 _POLL = re.compile(
-    r"(?i)(?:please )?(?:make|start|create|run|open) an? (?:quick )?poll"
-    r"(?: with (?:\w+ )?options)?(?:[,:]| on| about) (.+)"
+    rf"(?i)(?:{_LET_US}|{_ASKING})?(?:please )?"
+    r"(?:make|start|create|run|open|do|have) an? (?:quick )?poll"
+    r"(?: with (?:\w+ )?options)?(?:[,:]| on| about|(?= where| which)) (.+)"
 )
 _ABOUT_TIMES = re.compile(
     rf"(?i)\d|\b(?:{_DAY_NAME}|when|dates?|days?|times?|slots?|weeks?|months?"
@@ -91,7 +92,8 @@ def find_poll_alternatives(line: str) -> str:
     poll = _POLL.fullmatch(line)
     if poll is None or _ABOUT_TIMES.search(slots.in_english(poll[1])):
         return ""
-    return poll[1] if offers_alternatives(poll[1]) else ""
+    options = poll[1].rpartition("? ")[2]
+    return poll[1] if offers_alternatives(options) else ""
 
 
 def find_proposal(line: str) -> str | None:

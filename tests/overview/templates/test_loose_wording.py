@@ -125,7 +125,8 @@ def test_unclear_closing_day_is_left_for_the_form(closing):
 def test_member_on_email_is_added_with_name_and_address(text, address):
     first, *_ = offered(text.format(address))
 
-    assert first.lower() == f"/sig invite-by-email ingrid solheim {ADDRESS}"
+    cluster = " from fjord port" if "Fjord Port" in text else ""
+    assert first.lower() == f"/sig invite-by-email ingrid solheim {ADDRESS}{cluster}"
 
 
 @pytest.mark.parametrize(
@@ -287,3 +288,67 @@ def test_vote_may_be_a_date_poll_while_one_is_open():
     lines = [each.invocation.line for each in found.choices]
     assert lines == ["/decision list", "/meeting poll 1"]
     assert not found.is_sure
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "draft the white paper",
+        "Draft the whitepaper please",
+        "can you draft our paper?",
+        "please draft the white paper now",
+    ],
+)
+def test_drafting_the_paper_is_understood(text):
+    assert offered(text) == ["/whitepaper draft"]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "from now on we meet on the third Thursday at 14:00",
+        "we meet on Thursdays from now on",
+        "change the schedule",
+        "Can you change the meeting schedule?",
+        "let's move the monthly meeting to Thursdays",
+        "change the monthly meeting to the third Thursday",
+        "move all meetings to 14:00",
+    ],
+)
+def test_lasting_change_opens_the_series(text):
+    assert offered(text) == [SERIES]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "move the monthly meeting to 16 February",
+        "move the monthly meeting to Thursday",
+        "from now on I can't come to the meetings on Tuesdays",
+        "Record the decision: from now on we meet on Thursdays",
+        "did we change the schedule?",
+        "change the schedule of the survey",
+    ],
+)
+def test_single_change_or_remark_opens_no_series(text):
+    assert SERIES not in offered(text)
+
+
+@pytest.mark.parametrize(
+    ("text", "line"),
+    [
+        ("I moved to another cluster, I'm now with Cold Chain", "/sig members cluster"),
+        ("I have switched to a different cluster", "/sig members cluster"),
+        ("Eva moved to another cluster, now Cold Chain", "/sig members change"),
+        ("Eva Berg has changed clusters", "/sig members change"),
+    ],
+)
+def test_move_to_another_cluster_is_no_leaving(text, line):
+    assert offered(text) == [line]
+
+
+@pytest.mark.parametrize("opening", ["can we do a quick poll", "let's have a poll on"])
+def test_poll_on_a_place_is_a_survey(opening):
+    question = "where to hold the spring workshop? Ghent, Porto or online"
+
+    assert offered(f"{opening} {question}") == [f"/sig ask {question}"]

@@ -38,6 +38,7 @@ def test_command_text_prefills_form(command, text, until, is_for_practices):
         ("Do you have contacts in Spain or Portugal?", ()),
         ("two days in Porto or one in Munich?", ()),
         ("blue or green?", ()),
+        ("where to meet? Ghent, Porto or online", ("Ghent", "Porto", "online")),
         ("Ghent or Lyon for the June meeting", ("Ghent", "Lyon")),
         ("where to meet this year, Ghent or Lyon?", ("Ghent", "Lyon")),
     ],
