@@ -75,7 +75,7 @@ def _with_attendance(
     )
     return replace(
         draft,
-        attendance=expected if is_stated else _certain_part(work, stated, meeting),
+        attendance=expected if is_stated else _certain_part(work, draft, meeting),
         expected=expected,
         unclear=(WHO_CAME, *draft.unclear),
     )
@@ -94,10 +94,12 @@ def _are_whole_clusters(
 
 
 def _certain_part(
-    work: UserUnitOfWork, stated: Attendance, meeting: Meeting | None
+    work: UserUnitOfWork, draft: NotesDraft, meeting: Meeting | None
 ) -> Attendance:
     """Leave out a cluster's apologies if a colleague may have come instead."""
-    if not stated.apologies:
+    stated = draft.attendance
+    lists_attendees = draft.strangers or draft.without_cluster
+    if lists_attendees or not stated.apologies:
         return stated
     stored = meeting.attendance.apologies if meeting else ()
     sizes = _cluster_sizes(work)
