@@ -422,3 +422,17 @@ def test_status_may_be_an_instruction_to_drop(status):
     (action,) = parse(f"{header}| A-5 | Ask the ministry | Anna | {status} |").actions
 
     assert action.is_cancelled
+
+
+def test_writer_may_come_last():
+    text = "Anna and Piet joined, plus me."
+    notes = parse_notes(text, held_on=date(2027, 1, 12), author="Zora")
+
+    assert names(notes.present) == ["Anna", "Piet", "Zora"]
+
+
+def test_those_who_are_not_there_get_no_task():
+    notes = parse("there: Anna, Piet\nnot there: Eva - train strike, Jo - teaching")
+
+    assert names(notes.absent) == ["Eva", "Jo"]
+    assert not notes.actions

@@ -768,6 +768,9 @@ def test_list_of_those_present_may_be_all(group):
         "Present: all clusters except Portugal": (("ee",), ()),
         "Everybody was there except Estonia.": (("pt",), ()),
         "Present: all except Anna": ((), ()),
+        "present: all except piet": (("ee",), ()),
+        "Present: everyone\nAbsent: Piet": ((), ()),
+        "Present: everyone\nAbsent: none": (("ee", "pt"), ()),
         "Participants: all SMEs in the region": ((), ()),
     }
     for notes, expected in cases.items():
@@ -836,3 +839,11 @@ def test_nearly_finished_action_is_not_ticked(group):
 
         assert not any(item.selected for item in draft.to_review), status
         assert draft.to_review
+
+
+def test_task_to_ask_someone_keeps_its_subject(group):
+    notes = "GDPR for wound photos - Piet will ask their lawyer within two weeks."
+
+    (item,) = group.preview(2, f"Present: Anna\n\n{notes}").draft.items
+
+    assert item.text == "Ask their lawyer (GDPR for wound photos)"

@@ -83,6 +83,9 @@ _ALL_PRESENT = re.compile(
     r"|(?: was| were| is| are)? (?:present|there|here|came|attended))"
     r"(?:,? (?:except|but|apart from) (?P<absent>[^.;\n]+)|(?=[.,;)!]|$))"
 )
+_LISTS_ABSENTEES = re.compile(
+    r"(?im)^\W{,4}(?:absent|missing|not \w+):\W{,4}(?!no(?:ne|body| one)\b|n/a)\w"
+)
 _SEVERAL_NAMES = re.compile(r"\b[A-ZÀ-Þ]\w+(?:(?:,|,? and| &)? [A-ZÀ-Þ]\w*)+")
 _NO_ROLL_CALL = (
     f"{vocabulary.ABSENT}|{vocabulary.NOT_A_ROLL}|{vocabulary.UNDERTAKING}"
@@ -315,13 +318,16 @@ def find_all_present(text: str) -> list[str] | None:
     match = _ALL_PRESENT.search(text[:_OPENING_TEXT])
     if match is None:
         return None
-    return re.findall(r"[A-ZÀ-Þ]\w+(?: [A-ZÀ-Þ]\w+)*", match["absent"] or "")
+    absent = match["absent"] or ""
+    return re.findall(r"[A-ZÀ-Þ]\w+(?: [A-ZÀ-Þ]\w+)*", absent) or absent.split()
 
 
 def opens_with_all_present(text: str, clusters: int) -> bool:
     """Whether notes begin by saying that all came, apart from any exceptions."""
     match = _ALL_PRESENT.search(text[:_OPENING_TEXT])
     if match is None or match.start() > _MAX_TOPIC:
+        return False
+    if _LISTS_ABSENTEES.search(text[:_OPENING_TEXT]):
         return False
     # After a colon, it may be about anything: "Photos: all there".
     return match["count"] in {None, str(clusters)} and not match[0].startswith(":")

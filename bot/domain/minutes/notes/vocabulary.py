@@ -89,6 +89,7 @@ PRESENT = _any("""attendees?, attendance, attending, attended, in attendance, ro
     invitee?s?, gaste?, gasten, invitados, visitors, presentie(?:lijst)?, sederunt,
     anwesenheitsliste, assistai?ent, assistent, assistants""")
 ABSENT = _any("""absentees, app?ologies, regrets, excused, not present, not attending,
+    not t?here(?= ?:|$),
     not in attendance, (?:could not|did not|cannot|unable to) attend, absente?s?,
     excusee?s?, abwesende?, nicht anwesend, entschuldigt, afwezig(?:en)?, afgemeld,
     verontschuldigd, verhinderd, ausentes, ausencias, excusad[oa]s, disculpas,

@@ -53,6 +53,7 @@ _HOW_OR_WHEN = (
 _WERE_PRESENT = f"(?:also )?{vocabulary.WERE_PRESENT}{_HOW_OR_WHEN}"
 _THEN_PRESENT = f"{_NEXT_CLAUSE}[^;]+? {_WERE_PRESENT}"
 _THEN_ABSENT = f"{_NEXT_CLAUSE}.+ {_WERE_ABSENT}"
+_AND_ME = ",? (?:plus|and|as well as) (?:me|myself)"
 _JOINS_NAMES = "|".join(("and|und|et|en|y|of|from", *sorted(vocabulary.NAME_PARTICLES)))
 # Any other word in lower case directly after a name is taken for a verb, too.
 _VERB = (
@@ -67,7 +68,7 @@ _SENTENCES = (
         NotesSection.PRESENT,
         (
             rf"{_SEVERAL}(.+?) {_WERE_PRESENT}(?:{_THEN_PRESENT})?"
-            rf"(?:(?:{_THEN_ABSENT})?\.?|; .+)"
+            rf"(?:(?:{_AND_ME}|{_THEN_ABSENT})?\.?|; .+)"
         ),
     ),
     (
@@ -322,7 +323,9 @@ def _parse_sentence(sentence: str) -> Iterator[tuple[NotesSection, Attendee]]:
             if source == _NAMES_THEN_ABSENT:
                 names = _EARLIER_CLAUSE.sub("", names)
             people = parse_list(names)
-            if people and folded.startswith(" joined me", match.end(1)):
+            with_me = pattern(rf" joined me|.*{_AND_ME}\.?$")
+            is_present = section is NotesSection.PRESENT
+            if people and is_present and with_me.match(folded, match.end(1)):
                 people.append(Attendee("me"))
             if people and all(map(attendees.is_written_as_name, people)):
                 yield from _entries(section, people, sentence)

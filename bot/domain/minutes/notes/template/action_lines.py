@@ -30,7 +30,10 @@ _MONTH = "|".join(month_name[1:])
 _POSSIBLE_DEADLINE = re.compile(
     rf"(?:\b\d\d?[./]\d\d?|(?:\bfor \d\d?|(?<=, )[\w ]+) (?:{_MONTH}))$"
 )
-_VAGUE = re.compile(r"\w+(?: (?:it|them)\b.*| this(?: \w+)?|(?: \w+){1,3} of it)?")
+_VAGUE = re.compile(
+    r"\w+(?: (?:it|them)\b.*| this(?: \w+)?|(?: \w+){1,3} of it)?"
+    r"|(?:Ask|Call|Contact) (?:his|her|their|our) \w+"
+)
 _MAX_NAME_WORDS = 10
 _MAX_TASKS = 12
 
