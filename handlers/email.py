@@ -48,14 +48,11 @@ def _open(request: Request) -> None:
 def _open_invitation(
     request: Request, address: str = "", name: str = "", cluster: str = ""
 ) -> None:
-    if clusters := request.read(members.role_form, user_id="").clusters:
-        request.open_modal(
-            subscription_views.other_form(
-                request.new_modal_state(), clusters, address, name, cluster
-            )
-        )
-    else:
-        request.reply(subscription_views.no_clusters(request.caller.sig.id))
+    clusters = request.read(members.role_form, user_id="").clusters
+    state = request.new_modal_state()
+    request.open_modal(
+        subscription_views.other_form(state, clusters, address, name, cluster)
+    )
 
 
 def _submit(request: Request) -> Post:

@@ -8,6 +8,7 @@ from bot.intents.choices import Choice, Invocation, Recognition
 _ADDRESS = re.compile(r"[\w.+'-]+@[\w-]+(?:\.[\w-]+)+")
 _NO_SLACK = re.compile(r"(?i)(?:\b(?:no|not|without)|n['\u2019]t) (?:\w+ )?slack\b")
 _ADDING = re.compile(r"(?i)\b(?:add|invite|register|new member)\b")
+_WANTS_EMAIL = re.compile(r"(?i)\b(?:wants|prefers) .*\bby e-?mail\b")
 _AS_MEMBER = re.compile(
     r"(?i)\b(?:member|representative|(?:in)?to (?:the|our) (?:group|sig))"
     r"\b(?!['\u2019])"
@@ -29,7 +30,7 @@ _CAPITALISED = r"[^\W\d_a-z][\w'-]+"
 _NAME = re.compile(
     rf"\b{_CAPITALISED}(?: (?:(?:v[ao]n|de[lnr]?|d[ai]|la) )*{_CAPITALISED}){{,3}}"
 )
-_CLUSTER = re.compile(rf"\bfrom (?!Slack\b){_NAME.pattern}")
+_CLUSTER = re.compile(rf"\b(?:from|(?<=@ )of) (?!Slack\b)({_NAME.pattern})")
 
 
 def recognise_member_by_email(
@@ -42,7 +43,7 @@ def recognise_member_by_email(
     is_member = _AS_MEMBER.search(words)
     has_sign = is_member or (address and (has_no_slack or _BY_EMAIL.search(words)))
     is_asked = recognition.intent == "/sig members invite" or (
-        has_sign and _ADDING.search(words)
+        has_sign and (_ADDING.search(words) or _WANTS_EMAIL.search(words))
     )
     if not (is_asked and (address or has_no_slack)) or _NO_NEW_MEMBER.search(words):
         return None
@@ -50,7 +51,7 @@ def recognise_member_by_email(
         return None
     person = [*_invitee(words), address[0]] if address else []
     if address and (cluster := _CLUSTER.search(words)):
-        person.append(cluster[0])
+        person.append(f"from {cluster[1]}")
     about = " ".join(["invite-by-email", *person])
     invocation = Invocation("/sig", about, asks_first=True)
     choices = [Choice(invocation, "Add a member who takes part by email")]

@@ -10,7 +10,7 @@ from bot.domain.group.clusters import Cluster
 from bot.domain.group.mailboxes import Mailbox, Subscriptions
 from bot.domain.group.members import NAME_LIMIT as CLUSTER_NAME_LIMIT
 from bot.domain.meetings.calendars import EMAIL_LIMIT, NAME_LIMIT
-from templates.common import buttons, forms
+from templates.common import forms
 from templates.common.button_values import ButtonValue
 from templates.common.forms import RecordModalState
 from templates.common.messages import Confirm, Post, button, paragraph, section
@@ -69,15 +69,6 @@ def subscription_list(data: Subscriptions) -> Post:
     return Post.of(_INTRO, rows, own, None if data.others is None else other)
 
 
-def no_clusters(sig_id: int) -> Post:
-    """Say that a member can't be added before their cluster."""
-    text = (
-        "Each member represents a cluster, and this group has none yet. Please add "
-        "their cluster first."
-    )
-    return paragraph(text, buttons.add_cluster(sig_id))
-
-
 def own_form(state: RecordModalState) -> View:
     """Return the modal for one's own address."""
     return forms.modal(
@@ -105,14 +96,18 @@ def other_form(
             required=True,
         ),
         _address(address[:EMAIL_LIMIT] or None),
-        forms.menu("cluster", "Cluster", names, selected, hint=_CLUSTER_HINT),
+        forms.menu("cluster", "Cluster", names, selected) if names else None,
         forms.text(
             "new_cluster",
-            "Or a new cluster",
+            "Or a new cluster" if names else "Cluster",
             None if found else cluster[:CLUSTER_NAME_LIMIT] or None,
             limit=CLUSTER_NAME_LIMIT,
+            hint=_CLUSTER_HINT,
+            required=not names,
         ),
-        forms.country(None, hint="Only needed for a new cluster."),
+        forms.country(None, hint="Only needed for a new cluster.")
+        if names
+        else forms.country(None, required=True),
     )
     return forms.modal(OTHER, state, blocks, title="Take part by email", submit="Send")
 

@@ -4,7 +4,7 @@ import pytest
 
 from templates.common.forms import read_values
 
-from life.people import SlackPerson
+from life.people import Person, SlackPerson
 
 pytestmark = pytest.mark.extended
 
@@ -43,9 +43,19 @@ def test_chair_can_still_record_their_own_decision(chair):
     assert count_decisions(chair) == 1
 
 
-@pytest.mark.parametrize("line", ["/sig add Ada Example ada@example.org", "/sig merge"])
-def test_missing_cluster_is_added_with_a_button(chair, line):
-    assert "`/sig" not in chair.type(line).last.reply
+def test_first_member_on_email_brings_their_cluster(chair):
+    address = Person(chair.group).address
+    chair.type(f"/sig add Ada Example {address} from Baltic Health")
+    chair.client.options("country", "Latvia")
+    chair.client.fill({"country": "LV"})
+
+    chair.do("submits", chair.client.submit)
+
+    assert chair.group.bot.values("SELECT name FROM organisation") == ["Baltic Health"]
+
+
+def test_missing_cluster_is_added_with_a_button(chair):
+    assert "`/sig" not in chair.type("/sig merge").last.reply
 
     chair.press("Add cluster")
 

@@ -54,7 +54,8 @@ def _add_guest(group):
 def _add_email_member(group):
     person = Person(group)
     chair = group.chair.type("/sig mail").press("mail_other")
-    chair.submit(name=person.name, email=person.address, cluster=..., new_cluster="")
+    existing_cluster = {"cluster": ..., "new_cluster": None, "country": None}
+    chair.submit(name=person.name, email=person.address, **existing_cluster)
     person.visit(group.pick(person.links("agree")), do="send")
 
 
