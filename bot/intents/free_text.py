@@ -39,6 +39,12 @@ AGENDA_TOPIC = re.compile(
     r" (?:on|onto|to) (?:the )?(?:next )?agenda\b",
     re.IGNORECASE,
 )
+# The words before the colon are part of the question.
+_QUESTION_WITH_COLON = re.compile(
+    r"(?i)\bask (?:the |all |our ){,2}(?:clusters|members|group|every(?:one|body)) "
+    r"(?:about |(?=wh\w+ |how |if ))([^:]+: .+)"
+)
+_REST_OF_NAME = re.compile(r"(?: [A-ZÀ-Þ][\w-]*)*")
 _QUOTED = re.compile(r'["“„«] ?([^"“”«»]+?) ?["”“»]')
 _PREPOSITION = re.compile(r"^(?:about|sobre|sur|über|de(?:i|l|gli|ll[aeo])|su[il]) ")
 # Search ignores only English articles, and would look for these.
@@ -47,8 +53,8 @@ _ARTICLE = re.compile(r"^(?:(?:l[aeo]s?|[ei]l|de[mnr]?|die|das|het) |l['\u2019])
 
 def find_free_text(intent: Intent, line: str) -> str:
     """Return the tagged text, or the quotation that it is part of."""
-    if intent.name == "/decision …" and (proposal := find_proposal(line)) is not None:
-        return proposal
+    if (stated := _stated_text(intent, line)) is not None:
+        return stated
     text = classifier.tag(line, intent.name, is_required=intent.needs_text)
     if intent.name in SEARCHES and (question := _QUESTION.search(line)):
         text = classifier.tag(question[1], intent.name, is_required=False) or text
@@ -74,6 +80,14 @@ def find_free_text(intent: Intent, line: str) -> str:
     if intent.name == "/meeting cancel":
         return _REQUEST_TO_CANCEL.sub("", text)
     return text
+
+
+def _stated_text(intent: Intent, line: str) -> str | None:
+    """Return a text that the wording marks off, so that the tagger isn't needed."""
+    if intent.name == "/decision …":
+        return find_proposal(line)
+    asked = _QUESTION_WITH_COLON.search(line)
+    return asked[1] if asked and intent.name == "/sig ask" else None
 
 
 def _whole_topic(line: str, text: str) -> str:
@@ -113,4 +127,6 @@ def _extend_text(intent: Intent, line: str, text: str) -> str:
     if text and is_dated and slots.find_dates(slots.in_english(rest)):
         return text + rest
     last_words = _LAST_WORDS.match(rest) if intent.name in _STATEMENTS else None
+    if intent.name == "/sig clusters add":
+        last_words = _REST_OF_NAME.match(rest)
     return text + last_words[0] if text and last_words else text

@@ -41,7 +41,8 @@ _NEW_SCHEDULE = re.compile(
     r"(?:the|our) (?:meeting )?schedule\W*$"
     r"|(?:all(?: the| our)?|the|our) (?:monthly |future )?meetings to "
     rf"|(?:the|our) monthly (?:meeting|call) to .*{_RHYTHM})"
-    r"|(?=.*\b(?:from now on|in future)\b)(?:from now on,? |in future,? )?"
+    r"|(?=.*\b(?:from now on|in future)\b)(?:[^:?]+[,.] )?"
+    r"(?:so )?(?:from now on,? |in future,? )?"
     rf"we(?: will|.ll)? meet .*(?:{_WEEKDAY}|\d)"
 )
 

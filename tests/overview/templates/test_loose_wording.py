@@ -118,6 +118,7 @@ def test_unclear_closing_day_is_left_for_the_form(closing):
         "Add a member from Fjord Port: Ingrid Solheim {}",
         "I'd like to add {} (Ingrid Solheim) to the group",
         "add ingrid solheim {} as a member",
+        "Ingrid Solheim ({}) of Fjord Port wants to get our things by email only",
         "Add Dr. Ingrid Solheim as a member, {}, she will come to the next meeting",
     ],
 )
@@ -309,6 +310,7 @@ def test_drafting_the_paper_is_understood(text):
         "from now on we meet on the third Thursday at 14:00",
         "we meet on Thursdays from now on",
         "change the schedule",
+        "Tuesdays don't work any more, from now on we meet on Thursdays, same time",
         "Can you change the meeting schedule?",
         "let's move the monthly meeting to Thursdays",
         "change the monthly meeting to the third Thursday",
@@ -340,6 +342,9 @@ def test_single_change_or_remark_opens_no_series(text):
         ("I moved to another cluster, I'm now with Cold Chain", "/sig members cluster"),
         ("I have switched to a different cluster", "/sig members cluster"),
         ("Eva moved to another cluster, now Cold Chain", "/sig members change"),
+        ("I want to change my cluster to Cold Chain", "/sig members cluster"),
+        ("I changed jobs, I'm now with Cold Chain", "/sig members cluster"),
+        ("change cluster", "/sig members cluster"),
         ("Eva Berg has changed clusters", "/sig members change"),
     ],
 )
@@ -352,3 +357,20 @@ def test_poll_on_a_place_is_a_survey(opening):
     question = "where to hold the spring workshop? Ghent, Porto or online"
 
     assert offered(f"{opening} {question}") == [f"/sig ask {question}"]
+
+
+@pytest.mark.parametrize(
+    ("opening", "question"),
+    [
+        ("can we ask the clusters", "where to hold the workshop: Florence or Galway"),
+        ("ask all clusters about", "the summer workshop: who can host it"),
+    ],
+)
+def test_survey_keeps_the_words_before_a_colon(opening, question):
+    assert offered(f"{opening} {question}?") == [f"/sig ask {question}"]
+
+
+def test_new_cluster_keeps_its_whole_name():
+    assert offered("add a new cluster Health Valley Netherlands") == [
+        "/sig clusters add Health Valley Netherlands"
+    ]

@@ -475,6 +475,7 @@ def test_text_after_an_opening_request_starts_with_a_capital(typed, expected):
         "Something from our side that may be useful for the paper -",
         "An example for the white paper:",
         "Here is one from us:",
+        "Here is something that works for us:",
     ],
 )
 def test_informal_opening_is_not_part_of_the_title(opening):

@@ -30,7 +30,7 @@ _COVERING_NOTE = re.compile(
     r"(?:\s+(?:here(?: is|.s)|please find|below is|attached is)"
     r"[^.:\d\n]{,60}[.:]?)? *\n"
 )
-_FROM_US = "(?:from (?:us|our side)|for the (?:white )?paper)"
+_FROM_US = "(?:(?:from|for) us|from our side|for the (?:white )?paper)"
 _WISH_TO_SHARE = re.compile(
     r"(?i)^(?:(?:(?:(?:I|we)(?: want| would like|.d like) to (?:share|submit)"
     r"|here(?: is|.s)|this is) (?:a|my|our)|our) (?:good |best |new )?practice"
