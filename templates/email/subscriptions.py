@@ -10,7 +10,7 @@ from bot.domain.group.clusters import Cluster
 from bot.domain.group.mailboxes import Mailbox, Subscriptions
 from bot.domain.group.members import NAME_LIMIT as CLUSTER_NAME_LIMIT
 from bot.domain.meetings.calendars import EMAIL_LIMIT, NAME_LIMIT
-from templates.common import forms
+from templates.common import forms, requirements
 from templates.common.button_values import ButtonValue
 from templates.common.forms import RecordModalState
 from templates.common.messages import Confirm, Post, button, paragraph, section
@@ -31,6 +31,7 @@ CONFIRMATION_SENT = paragraph(
 _CLUSTER_HINT = (
     "To invite someone who doesn't belong to a cluster, use /meeting guests instead."
 )
+_NEW_CLUSTER = {"cluster": requirements.NO_VALUE, "new_cluster": requirements.ANY_VALUE}
 _MAX_ROWS = 40
 _CONFIRM_REMOVE = Confirm(
     "Remove this person?",
@@ -105,11 +106,10 @@ def other_form(
             hint=_CLUSTER_HINT,
             required=not names,
         ),
-        forms.country(None, hint="Only needed for a new cluster.")
-        if names
-        else forms.country(None, required=True),
+        forms.country(None, hint="Only needed for a new cluster.", required=True),
     )
-    return forms.modal(OTHER, state, blocks, title="Take part by email", submit="Send")
+    view = forms.modal(OTHER, state, blocks, title="Take part by email", submit="Send")
+    return requirements.require_if(view, country=_NEW_CLUSTER) if names else view
 
 
 def _address(value: str | None = None) -> Block:

@@ -11,8 +11,11 @@ from bot.domain.practices.extraction.passages import Passage
 from bot.domain.practices.texts import plain_document
 from bot.playground.schema import choices
 from bot.services import mergers
+from bot.services.group import members
 from storage.common.database import open_database
 from templates.common import forms, prefill
+from templates.common.forms import RecordModalState
+from templates.email import subscriptions
 from templates.group import member_modals
 from templates.group import modals as group_modals
 from templates.imports import agendas as agenda_views
@@ -130,6 +133,8 @@ def _built_forms(scene):
     )
     yield merger_modals.step_2(merger, preview)
     yield member_modals.not_listed(member_modals.MemberModalState(sig_id=sig.id))
+    clusters = scene.do(members.role_form, "chair", user_id="").clusters
+    yield subscriptions.other_form(RecordModalState(), clusters)
     meeting = make_meeting(number=scene.ids.planned)
     yield agenda_views.edit_modal(
         read_agenda("1. Fees\n2. AOB"), [meeting], sig.id, "a"

@@ -7,7 +7,6 @@ from bot.cli.live import examples
 from bot.domain.actions.drafts import SourceMessage
 from bot.domain.imports.spreadsheets.columns import MatchedColumn, TableKind
 from bot.domain.imports.spreadsheets.plans import PlannedTable
-from bot.services.group import members
 from bot.services.group.members import Origin
 from bot.services.overview import home
 from bot.services.scheduling import series
@@ -86,9 +85,7 @@ def _forms_without_optional_inputs(scene):
     yield group_form([sig], source, source="example")
     yield which_group([sig], callback_id="new_action")
     yield withdraw_form(ids.edition, channel=CHANNEL)
-    clusters = scene.do(members.role_form, "chair", user_id="").clusters
     yield subscriptions.own_form(RecordModalState())
-    yield subscriptions.other_form(RecordModalState(), clusters)
     change = scene.do(series.preview, "chair", **series_args()(scene, None))
     yield series_change_preview(MeetingModalState(sig_id=sig.id), change)
     with scene.database.read() as session:
