@@ -278,8 +278,9 @@ def test_person_without_slack_joins_through_mailbox(sign_in, new_tab):
     chair.get_by_role("button", name="Add someone without Slack").click()
     dialog = chair.get_by_role("dialog")
     dialog.get_by_label("Name or role").fill("Olga Outside")
-    dialog.get_by_label("Cluster").select_option(label="Medtech cluster, Śląskie")
     dialog.get_by_label("Email address").fill("olga@example.org")
+    cluster = dialog.get_by_label("Cluster (optional)", exact=True)
+    cluster.select_option(label="Medtech cluster, Śląskie")
     dialog.get_by_role("button", name="Send").click()
 
     chair.get_by_role("button", name="Mailbox (1)").click()
