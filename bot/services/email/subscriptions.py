@@ -8,7 +8,6 @@ from sqlmodel import Session
 from bot.domain.common.clock import Clock
 from bot.domain.common.errors import InvalidInputError, NotFoundError
 from bot.domain.common.form_input import FormReader, FormValues
-from bot.domain.common.names import same_as
 from bot.domain.common.permissions import Permission, Role
 from bot.domain.group.cluster_profiles import BLANK, check_country
 from bot.domain.group.clusters import Cluster
@@ -119,7 +118,7 @@ def _read_cluster(work: UserUnitOfWork, form: FormReader) -> Cluster:
         if form.raw("cluster") not in active:
             form.add_error("cluster", "Please select a cluster, or name a new one.")
         return active.get(form.raw("cluster"), BLANK)
-    known = same_as(name, [(each.name, each) for each in work.clusters()])
+    known = clusters.with_name(name, work.clusters())
     if form.raw("cluster") not in {"", known.key if known else ""}:
         form.add_error("new_cluster", "Please select a cluster or name one, not both.")
     elif known and known.key not in active:

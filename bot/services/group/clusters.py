@@ -1,5 +1,6 @@
 """Cluster register use cases: list, show, add and edit."""
 
+from collections.abc import Iterable
 from dataclasses import replace
 
 from bot.domain.common import names
@@ -162,17 +163,23 @@ def _save(
     )
 
 
+def with_name(name: str, clusters: Iterable[Cluster]) -> Cluster | None:
+    """Return the cluster that has this name, in English or in its own language."""
+    candidates = [
+        (known, cluster)
+        for cluster in clusters
+        for known in (cluster.name, cluster.name_original)
+        if known
+    ]
+    return names.same_as(name, candidates)
+
+
 def _check_names(work: UserUnitOfWork, form: FormReader, cluster: Cluster) -> None:
     """Validate the form, rejecting names that another cluster already has."""
-    others = []
-    for other in work.clusters():
-        if other.id != cluster.id:
-            others += [
-                (name, other) for name in (other.name, other.name_original) if name
-            ]
+    others = [other for other in work.clusters() if other.id != cluster.id]
     for field in ("name", "name_original"):
         value = getattr(cluster, field)
-        if value and (duplicate := names.same_as(value, others)):
+        if value and (duplicate := with_name(value, others)):
             suffix = (
                 ", a former cluster" if cluster_profiles.is_former(duplicate) else ""
             )

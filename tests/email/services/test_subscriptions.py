@@ -320,3 +320,12 @@ def test_invitation_does_not_revive_a_former_cluster(group):
         invite(group, cluster="", new_cluster=name, country="NO")
 
     assert "former" in error.value.fields["new_cluster"]
+
+
+def test_invitation_finds_a_cluster_by_its_original_name(group):
+    before = cluster_names(group)
+    stored.update(group.database, "organisation", {"name_original": "Tervis"}, key="ee")
+
+    invite(group, cluster="", new_cluster="Tervis", country="EE")
+
+    assert cluster_names(group) == before
