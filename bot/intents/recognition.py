@@ -113,8 +113,7 @@ def recognise(
         name = "/sig pending practices"
         return Recognition(name, [choice_for(name, "", catalogue, context)])
     recognition = (
-        _series_break(line, catalogue, context)
-        or _new_schedule(line, catalogue, context)
+        _series_change(line, catalogue, context)
         or _own_cluster(line, catalogue)
         or _poll_as_survey(line, catalogue)
         or _ending_a_vote(line, catalogue, context)
@@ -166,30 +165,23 @@ def _chased(line: str, titles: Mapping[str, str]) -> str:
     return match[1] if match and is_action else ""
 
 
-def _series_break(
+def _series_change(
     line: str, catalogue: Catalogue, context: Context | None
 ) -> Recognition | None:
-    """Recognise "no meetings in July and August" as a change to the series."""
-    is_break = context and asks_for_break(line, context.upcoming)
-    if not is_break or "/meeting" not in catalogue.commands:
+    """Recognise "no meetings in July" or "from now on we meet on Thursdays"."""
+    if context is None or "/meeting" not in catalogue.commands:
         return None
     # This command opens the whole form of the series, with its months to skip.
-    months = " ".join(months_of_break(line))
-    about = f"reminders skip {months}" if months else "reminders"
-    invocation = Invocation("/meeting", about, asks_first=True)
-    label = "Open the meeting series to choose the months to skip"
-    return Recognition(invocation.line, [Choice(invocation, label)])
-
-
-def _new_schedule(
-    line: str, catalogue: Catalogue, context: Context | None
-) -> Recognition | None:
-    """Recognise "from now on we meet on Thursdays" as a change to the series."""
-    is_change = context and changes_schedule(line, context.upcoming)
-    if not is_change or "/meeting" not in catalogue.commands:
+    about = "reminders"
+    if asks_for_break(line, context.upcoming):
+        label = "Open the meeting series to choose the months to skip"
+        if months := months_of_break(line):
+            about += f" skip {' '.join(months)}"
+    elif changes_schedule(line, context.upcoming):
+        label = "Open the meeting series to change its schedule"
+    else:
         return None
-    invocation = Invocation("/meeting", "reminders", asks_first=True)
-    label = "Open the meeting series to change its schedule"
+    invocation = Invocation("/meeting", about, asks_first=True)
     return Recognition(invocation.line, [Choice(invocation, label)])
 
 

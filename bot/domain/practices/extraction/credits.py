@@ -31,12 +31,16 @@ _COVERING_NOTE = re.compile(
     r"[^.:\d\n]{,60}[.:]?)? *\n"
 )
 _FROM_US = "(?:(?:from|for) us|from our side|for the (?:white )?paper)"
-_WISH_TO_SHARE = re.compile(
-    r"(?i)^(?:(?:(?:(?:I|we)(?: want| would like|.d like) to (?:share|submit)"
+_OUR_PRACTICE = (
+    r"(?:(?:(?:I|we)(?: want| would like|.d like) to (?:share|submit)"
     r"|here(?: is|.s)|this is) (?:a|my|our)|our) (?:good |best |new )?practice"
     rf"(?: {_FROM_US})?"
-    rf"|(?:something|here(?: is|.s)|an example|one)(?: \w+){{,12}} {_FROM_US})"
-    r"(?: ?:| [-\u2013])\s++(?=\S)"
+)
+_SOMETHING_FROM_US = (
+    rf"(?:something|here(?: is|.s)|an example|one)(?: \w+){{,12}} {_FROM_US}"
+)
+_WISH_TO_SHARE = re.compile(
+    rf"(?i)^(?:{_OUR_PRACTICE}|{_SOMETHING_FROM_US})(?: ?:| [-\u2013])\s++(?=\S)"
 )
 # Unlike a link or an address.
 _PLAIN_WORD = re.compile(r"[^\W\d_][\w'\u2019-]*[,:]?\s")
