@@ -17,6 +17,7 @@ from bot.domain.minutes.notes.vocabulary import PARTICIPLE, mentions
 _NO_DEADLINE = re.compile(
     rf"\bin (?:{'|'.join(month_name[1:])})\b(?! \d\d?\b)|\blast \w+day"
 )
+_SPACED_DATE = re.compile(r"\b(\d\d?\.) (\d\d?\.)")
 _MAX_WORDS = 60
 _MAX_DATE_WORDS = 4
 # A later reading of "asked in March" is more likely a day in the past.
@@ -25,7 +26,7 @@ _DONE_ON = re.compile(
     rf"(?i)(?!expected|planned|promised){PARTICIPLE} [^,;.]*\b(?:on|last) \w+day\W*"
 )
 _WORD = re.compile(r"\w[\w./-]*")
-_STARTS_DATE = re.compile(r"\d|[A-Z]|end|mid|early|next")
+_STARTS_DATE = re.compile(r"\d|[A-Z]|end|mid|early|next|\w+day")
 
 
 def with_hints(
@@ -35,6 +36,7 @@ def with_hints(
     if not (item.comment and item.numbers) or item.is_done:
         return item
     text = item.comment if item.entry else _NO_DEADLINE.sub("", item.comment)
+    text = _SPACED_DATE.sub(r"\1\2", text)
     words = [word.rstrip(".") for word in _WORD.findall(text)[:_MAX_WORDS]]
     is_past = _DONE_ON.fullmatch(item.comment) and not mentions(CHANGE, item.comment)
     due = None if is_past else _latest_day(words, history.blank.at.date())

@@ -44,9 +44,10 @@ _QUANTITY = re.compile(
     r"(?<!all )\b(?i:\d+|one|two|three|four|five|six|seven|eight|most|several|few)"
     r"(?= [a-z])(?! day| week| month)"
 )
+_IN_PLACE = "(?:in(?! on)|out|up|through|available|working(?! on))"
 _OUTCOME = any_of(rf"""{signals.PAST}, {vocabulary.DONE}, ready, live, online, ok,
     ha(?:s|ve) (?:now )?all,
-    (?:is|are|been) (?:now |all )?(?:in|out|up|through|available|working)(?! on)""")
+    (?:is|are|been) (?:now |all |finally |already )?{_IN_PLACE}""")
 _UNFINISHED = any_of(rf"""{signals.CHANGE}, {vocabulary.OPEN}(?<!new), rest,
     (?:is|are|still|just|only) missing, missing (?:is|are),
     remain\w*, waiting, half\w*, partly, working on, no (?:time|progress), not yet,
@@ -69,7 +70,14 @@ _FINDINGS = re.compile(
 _ENQUIRY = "^(?:contact|ask|call|talk|speak|approach)"
 _REPLY = re.compile(r", they (?:are|were|like|said|want|have) [^.]+")
 _RESPONSES = re.compile(r"(?:,| and) we have \w+ (?:answers|replies|responses) so far")
-_IS_LIVE = re.compile(r"\b(?:is|are) (?:now )?(online|live|ready)\b")
+_NO_ANSWER = re.compile(
+    r"(?i)[,.;] (?:but )?(?:no (?:answer|reply|response|reaction)s?(?: yet| so far)?"
+    r"|(?:an|the|their) (?:answer|reply) (?:is|has) not [^,.;]+"
+    r"|(?:now |still )?waiting for (?:an|the|their) (?:answer|reply))(?=\W*$)"
+)
+_STATED_RESULT = re.compile(
+    r"\b(?:is|are|was|were|been) (?:now |all )?(online|live|ready|\w+ed)\b"
+)
 # The writer's own verdict, in a clause of its own or directly before a remark.
 _VERDICT = re.compile(
     rf"(?i)(?<=[.,:] )(?:{_FINISHED}|closed)\W*$|(?<!well) {_FINISHED}(?= [(-])"
@@ -121,7 +129,7 @@ def _without_content(report: str, task: str) -> str:
     """Leave out what came of a talk, mailing or enquiry, which is not its progress."""
     report = _FINDINGS.sub(r"\1", report)
     if mentions(f"^(?:{_SEND})", task) and not _has_steps(task):
-        report = _RESPONSES.sub("", report)
+        report = _NO_ANSWER.sub("", _RESPONSES.sub("", report))
     is_open = mentions(f"{_UNFINISHED}|next (?:week|month)", report)
     is_answered = mentions(_ENQUIRY, task) and not is_open
     return _REPLY.sub("", report) if is_answered else report
@@ -143,7 +151,7 @@ def only_looks_ahead(report: str) -> bool:
 def _without_words_of(task: str, report: str) -> str:
     """Mask a task's own words, so that an "open letter" doesn't count as open."""
     own = set(_WORD.findall(task.lower())[1:]) - vocabulary.FILLERS
-    own -= set(_IS_LIVE.findall(report))
+    own -= set(_STATED_RESULT.findall(report))
     return _WORD.sub(lambda w: "something" if w[0].lower() in own else w[0], report)
 
 

@@ -161,7 +161,12 @@ class NotesItem:
     def is_mention(self) -> bool:
         """Whether it is a line in a review, such as "Room booked", with no status."""
         has_status = self.is_open or self.is_carried_forward or self.is_done or self.row
-        return self.is_review and not has_status
+        return self.has_free_status or (self.is_review and not has_status)
+
+    @property
+    def has_free_status(self) -> bool:
+        """Whether it is an unnumbered row with a status such as "Sent on 3 May"."""
+        return self.row == "" and self.is_unread and not self.closed_for
 
     @property
     def is_declined(self) -> bool:

@@ -20,6 +20,7 @@ from bot.domain.minutes.corrections import action_values
 from bot.domain.minutes.drafts import ITEM_FIELDS, NotesDraft, NotesItem
 from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import NotesItemKind
+from bot.domain.minutes.notes.duplicates import keywords
 
 # Stands for an action's number in a preview, where it may not have one yet.
 _UNNUMBERED = 1
@@ -117,16 +118,17 @@ def _cluster_of(number: int, history: History) -> tuple[str, ...]:
 def _statement(
     item: NotesItem, number: int | None, owners: tuple[str, ...], history: History
 ) -> Statement:
-    values = {"text": item.text, "owners": owners, "due": item.due}
-    fields = tuple(name for name in ITEM_FIELDS if values[name])
     default = _defaults(number, history)
+    text = "" if _is_short_name(item, default) else item.text
+    values = {"text": text, "owners": owners, "due": item.due}
+    fields = tuple(name for name in ITEM_FIELDS if values[name])
     owners = owners or owners_of(default)
     is_for_all = _is_for_all(item)
     statement = replace(
         history.blank,
         action=number,
         fields=fields,
-        text=item.text or full_text(default),
+        text=text or full_text(default),
         owner=next(iter(owners), None),
         co_owners=owners[1:],
         due_on=item.due or default.due_on,
@@ -155,6 +157,15 @@ def _statement(
     if is_closed or is_open:
         statement = replace(statement, fields=(*fields, "status"))
     return _with_corrections(statement, item, history.earlier_version(number))
+
+
+def _is_short_name(item: NotesItem, action: ActionItem) -> bool:
+    """Whether a report only names an earlier action in fewer words than its title."""
+    is_report = item.is_done or item.is_open or item.is_earlier or item.remark
+    is_as_read = "text" not in (*item.edited, *item.corrected)
+    if not (is_report and is_as_read) or item.row or item.entry:
+        return False
+    return keywords(item.text) < keywords(action.title)
 
 
 def _with_corrections(

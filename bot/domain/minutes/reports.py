@@ -27,6 +27,7 @@ from bot.domain.minutes.notes.prose import (
     split_statements,
 )
 from bot.domain.minutes.notes.vocabulary import mentions
+from bot.domain.minutes.status_lists import report_lines
 
 _APPROVED = "approved|adopted|accepted|confirmed|agreed|ok"
 _WHICH_MINUTES = re.compile(rf"(?i)\b(?:M-\d+|{'|'.join(month_name[1:])})\b")
@@ -48,6 +49,7 @@ _CONVINCING = 3
 _FOR_ALL = {Progress.OPEN, Progress.PROBABLY_DROPPED}
 _PROBABLE = {Progress.PROBABLY_DONE, Progress.PROBABLY_DROPPED}
 _LABEL = re.compile(r"(\w+(?: \w+){1,3}): ")
+_SUBJECT = re.compile(r"the (\w+(?: \w+){0,2}?) (?:is|are|was|were|has|have) ")
 _NEXT_SUBJECT = re.compile(
     r"(?<=,) (?=and the |(?:and|but|while) [A-ZÀ-Þ]\w)"
     rf"| (?=(?:and|but|while) [A-ZÀ-Þ]\w+ (?:has|is|still|{signals.PAST})\b)"
@@ -60,7 +62,9 @@ _NO_SUBJECT = re.compile(
 )
 _NAME = re.compile(r"\b(?:[A-ZÀ-Þ]\w*|m[ey])\b")
 _FINITE_VERB = rf"(?:{signals.PAST}|is|are|was|were|ha(?:s|ve|d))"
-_STATEMENT = re.compile(rf"(?i)^(?:\w+ ){{0,2}}{_FINITE_VERB}\b| (?:is|was) |[.:] \w")
+_STATEMENT = re.compile(
+    rf"(?i)(?:^(?:\w+ ){{0,2}}| [-\u2013] ){_FINITE_VERB}\b| (?:is|was) |[.:] \w"
+)
 # The first word may be a noun: "List of courses: ...", "Call for papers was sent".
 _HAS_SUBJECT = re.compile(r"\w+ (?:for|of) \w+ (?:is|was) ")
 
@@ -126,6 +130,9 @@ def find_reports(
         words = " ".join(each.text for each in own)
         read = tuple(item for each in own for item in each.items)
         progress = progress_of(words, action.outcome.text, is_listed=bool(read))
+        is_ticked = any(item.is_done and not item.is_cancelled for item in read)
+        if is_ticked and progress is Progress.OPEN and not is_unfinished(words):
+            progress = Progress.PROBABLY_DONE
         # A report on a task for all clusters may be about only one of them.
         is_shared = action.is_copy and progress not in _FOR_ALL
         is_guess = progress in _PROBABLE or only_looks_ahead(words)
@@ -155,7 +162,8 @@ def is_report(item: NotesItem) -> bool:
     """Whether an item only says how things stand, and so sets no new task."""
     is_instruction = starts_with_verb(item.text)
     if not item.is_review:
-        is_fact = item.is_done or mentions(rf"(?<= ){_FINITE_VERB}", item.text)
+        has_status = item.is_done or item.has_free_status
+        is_fact = has_status or mentions(rf"(?<= ){_FINITE_VERB}", item.text)
         return is_fact and not (is_instruction or gives_work(item.text))
     if item.choices and (item.is_done or item.is_open):
         return True
@@ -173,7 +181,7 @@ def _read_lines(
     # Only the start of a text is stemmed, so a paragraph is taken by its sentences.
     lines = {
         line: set[str]().union(*map(stems, split_statements(line)))
-        for line in islice(plain_lines(text), _MAX_LINES)
+        for line in islice(report_lines(text), _MAX_LINES)
     }
     sources = [_source_of(item, lines) for item in items]
     for line in lines:
@@ -189,7 +197,7 @@ def _clauses_of(sentence: str) -> list[str]:
 
 
 def _source_of(item: NotesItem, lines: dict[str, set[str]]) -> str:
-    """Return the line that an item was read from, unless that is in a table."""
+    """Return the line that an item was read from."""
     words = stems(f"{item.written} {item.text} {item.remark}")
     found = [line for line in lines if len(words & lines[line]) * 2 > len(words)]
     return max(
@@ -299,11 +307,17 @@ def _evidence(action: NotesItem, passage: _Passage) -> int:
 def _has_other_topic(passage: _Passage, action: NotesItem) -> bool:
     """Whether a sentence is labelled with something else: "Statistics: dropped"."""
     first, *rest = passage
+    task = stems(action.outcome.text)
+    rows = [item for item in first.items if item.has_free_status]
+    if rows:
+        return not any(_overlaps(stems(row.text), task) for row in rows)
     label = _LABEL.match(first.text)
     clauses = (first, *takewhile(lambda each: each.text[:1].islower(), rest))
     if label is None or any(any(each.people) for each in clauses):
         return False
-    return stems(label[1]).isdisjoint(stems(action.outcome.text))
+    subject = _SUBJECT.match(first.text, label.end())
+    named = stems(f"{label[1]} {subject[1] if subject else ''}")
+    return named.isdisjoint(task)
 
 
 def _verb_of(action: NotesItem) -> set[str]:

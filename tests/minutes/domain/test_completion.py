@@ -103,6 +103,16 @@ _GUIDE = "Write the guide for hospitals"
         (_GUIDE, "The guide was scrapped.", "PROBABLY_DROPPED"),
         (_GUIDE, "Still no guide, the author cancelled.", "OPEN"),
         ("Send the open letter", "Our open letter reached the MEPs.", "PROBABLY_DONE"),
+        ("Send the letter", "Letter sent on Monday, no answer yet.", "DONE"),
+        ("Send the letter", "The letter was sent. An answer is not yet there.", "DONE"),
+        ("Send the letter", "Letter not sent, waiting for their answer.", "OPEN"),
+        ("Get an answer to the letter", "Letter sent, no answer yet.", "OPEN"),
+        ("Get the NDAs signed", "The NDAs are all signed.", "PROBABLY_DONE"),
+        ("Get the NDAs signed", "Two NDAs are not signed.", "OPEN"),
+        (_GUIDE, "The guide is up on the website.", "DONE"),
+        (_GUIDE, "Anna is working on the guide.", "OPEN"),
+        (_GUIDE, "I did get the guide in on time.", "PROBABLY_DONE"),
+        (_GUIDE, "The guide was stopped, we lack data.", "PROBABLY_DROPPED"),
     ],
 )
 def test_report_is_judged_by_its_signs_of_progress(task, report, progress):

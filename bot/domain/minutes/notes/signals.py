@@ -27,10 +27,11 @@ NO_WORK = any_of(rf"""am, is, are, was, were, be, ha(?:s|ve|d), do(?:es)? not, \
     asks? (?:if|whether|who|what|why|how|when|where),
     (?:open|close|begin|start|end|finish)s? (?:with|at|the meeting|the call)""")
 CALLED_OFF = any_of(rf"""{vocabulary.CANCELLED}, scrapp?(?:ed)?, shelved, called off,
-    binn(?:ed|ing), killed, forget (?:about )?it, not (?:\w+ ){{0,2}}pursu\w+,
+    stopped(?! \w), stopped for good, binn(?:ed|ing), killed,
+    forget (?:about )?it, not (?:\w+ ){{0,2}}pursu\w+,
     we (?:\w+ ){{0,3}}(?:drop|cancel|stop|strike|skip|abandon|forget),
     we let (?:\w+ )?(?:go|fall), falls? away, (?:give|gave|given|giving) (?:\w+ )?up,
-    no (?:need|point|sense), not (?:\w+ ){{1,4}}any ?(?:more|further),
+    no (?:need|point|sense), (?:not|\w+n.t) (?:\w+ ){{1,4}}any ?(?:more|further),
     not \w+ed further, will not be done""")
 HANDOVER = any_of(r"""(?:tak\w+|took|hand\w*) (?:\w+ ){0,3}?over, reassigned,
     will (?:\w+ ){2,6}instead of (?!an? |the )\w+,
@@ -49,7 +50,7 @@ _IN_DOUBT = (
     "|nor|nobody|none|never|nothing|be|when|once|until|whether|should|would|could"
     "|will|must|in part|half|some|first(?= )|almost|nearly|asked(?! the)|hopes?|thinks?"
     "|as good as|practically|more or less"
-    f"|gets?|wants?|needs?|{vocabulary.DEADLINE}"
+    f"|(?<!did )gets?|wants?|needs?|{vocabulary.DEADLINE}"
 )
 
 

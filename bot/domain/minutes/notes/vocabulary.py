@@ -239,7 +239,8 @@ RAISED = _any("""raised, added, opened, created, logged, since, assigned on, erf
 TASK = _any("""what, description, activity, quoi, was, beschreibung, wat, omschrijving,
     que, descripcion""")
 TOPIC = _any("agenda item, topic, subject, sujet, thema, onderwerp, agendapunt, tema")
-STATUS = _any("status, state, progress, update, statut, etat, stand, estado")
+STATUS = _any("""status, state, progress, update, where (?:we are|it stands),
+    how it stands, statut, etat, stand, estado""")
 NAME = _any("""(?:full |participant |vollstandiger )?names?, nom(?: complet)?, naam,
     nombre, attendees?, participants?, representatives?""")
 ORGANISATION = _any("""organi[sz]ation, affiliation, cluster, company, institution,

@@ -72,20 +72,26 @@ def without_reports(
     work: UserUnitOfWork, draft: NotesDraft, meeting: Meeting | None, names: SlackNames
 ) -> NotesDraft:
     """Return resent notes without the items that only report on earlier actions."""
-    has_new_actions = any(not (i.is_decision or i.numbers) for i in draft.items)
-    if draft.is_template or not has_new_actions:
+    actions = (item for item in draft.items if not item.is_decision)
+    may_report = any(item.is_mention or not item.numbers for item in actions)
+    if draft.is_template or not may_report:
         return draft
     history = statements.load_history(
         work, meeting, draft.held_on, actions=_open_numbers(work)
     )
-    actions = [
+    earlier = [
         _closing_item(candidate)
         for candidate in candidates_of(history)
         if candidate.starts_at < history.blank.at
     ]
     key_of = note_items.member_keys(work, owners.index_of(work, names))
-    reports = [*find_reports(draft.searched_text, actions, draft.items, key_of)]
-    kept = (_unless_reported(item, reports, changed=()) for item in draft.items)
+    reports = [*find_reports(draft.searched_text, earlier, draft.items, key_of)]
+    # A line that only names an action would replace the answer about that action.
+    answered = {each.action for each in history.own if each.is_added_by_hand}
+    others = (
+        i for i in draft.items if not i.is_mention or answered.isdisjoint(i.numbers)
+    )
+    kept = (_unless_reported(item, reports, changed=()) for item in others)
     return replace(draft, items=tuple(filter(None, kept)))
 
 
@@ -204,11 +210,13 @@ def _unless_reported(
     is_change = any(numbers in changed for numbers in own)
     if item.is_decision:
         return _unticked(item) if is_change and not item.selected else item
+    if _is_mention(item) and (is_change or (own and item.has_free_status)):
+        return None
     is_stated = item.numbers or item.row or item.is_cancelled
     is_handover = mentions("^take over", item.text)
     if is_stated or not (is_change or (own and (is_handover or is_report(item)))):
         return item
-    if is_handover and is_change:
+    if (is_handover and is_change) or item.has_free_status:
         return None
     is_remark = item.is_review or reports_ongoing_work(item.text) or not item.owners
     return (

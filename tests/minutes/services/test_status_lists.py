@@ -1,0 +1,160 @@
+"""A chair's own table or list of how the actions stand changes those actions."""
+
+from datetime import date
+
+import pytest
+
+from bot.services.minutes.notes import answers
+
+from support.meetings.monthly_minutes import after_first_minutes, table
+
+ROWS = (
+    "1 | Draft the table of contents for the guide | Piet | 1 February 2027 | Open",
+    "2 | Collect 5 tenders from Irish hospitals | Anna Tamm | 1 February 2027 | Open",
+    "3 | Book the Zoom webinar licence | Anna Tamm | 1 July 2027 | Open",
+    "4 | Make the registration page | Piet | 1 February 2027 | Open",
+)
+TITLES = [row.split(" | ")[1] for row in ROWS]
+SHORT_ROWS = (
+    "Table of contents | Piet | sent round on 2 Feb\n"
+    "Irish tenders | Anna | 3 of 5, moved to 1 March\n"
+    "Zoom licence | Anna | Dropped, we use Teams\n"
+    "Registration page | Piet | Done"
+)
+LAYOUTS = {
+    "status column": f"What | Who | Status\n{SHORT_ROWS}",
+    "in a review": f"Action review\nWhat | Who | Status\n{SHORT_ROWS}",
+    "in a list": f"Action list\nWhat | Who | How it stands\n{SHORT_ROWS}",
+    "unknown header": f"Item | Who | Where we got to\n{SHORT_ROWS}",
+    "no header": f"Action list\n{SHORT_ROWS}",
+    "pasted from Word": f"What | Who | Status\n{SHORT_ROWS}".replace(" | ", "\t"),
+    "whole titles": (
+        "| Action | Who | Status |\n|---|---|---|\n"
+        "| Draft the table of contents for the guide | Piet | Sent on 2 Feb |\n"
+        "| Collect 5 tenders from Irish hospitals | Anna | Ongoing, now 1 March |\n"
+        "| Book the Zoom webinar licence | Anna | We don't need it any more |\n"
+        "| Make the registration page | Piet | It is online |"
+    ),
+    "short names": (
+        "Actions from last time\n- Table of contents - sent (Piet)\n"
+        "- Irish tenders (Anna). Moved to 1 March\n"
+        "- Zoom webinar licence (Anna). We don't need it any more\n"
+        "- Registration page (Piet). It is online"
+    ),
+    "entries with their own status": (
+        "PENDING\na) Table of contents - Piet sent it\nb) Irish tenders, 1 March\n"
+        "c) Zoom licence - stopped for good\nd) Registration page is online"
+    ),
+    "headings": (
+        "DONE SINCE LAST TIME\nTable of contents (Piet)\nRegistration page (Piet)\n\n"
+        "Still open\n- Irish tenders (Anna), 1 March\n\nDropped:\n- Zoom licence"
+    ),
+    "headings without gaps": (
+        "**Done**\n- Table of contents\n- Registration page\n"
+        "**In progress**\n- Irish tenders, 1 March\n**Cancelled**\n- Zoom licence"
+    ),
+    "labels": (
+        "Done: table of contents (Piet, thanks), registration page (Piet)\n"
+        "Open: Irish tenders (Anna), now 1 March\nDropped: Zoom licence"
+    ),
+}
+
+
+@pytest.fixture
+def group(database):
+    return after_first_minutes(database, table(*ROWS))
+
+
+def save_accepting_all(group, text):
+    view = group.preview(2, f"Present: Anna, Piet\n\n{text}")
+    while view.draft.overlooked:
+        view = group.do(answers.accept_overlooked, token=view.draft.token)
+    group.confirm(view)
+
+
+@pytest.mark.extended
+@pytest.mark.parametrize("layout", LAYOUTS)
+def test_each_layout_changes_the_actions_and_adds_nothing(group, layout):
+    save_accepting_all(group, LAYOUTS[layout])
+
+    assert group.statuses() == ["done", "open", "cancelled", "done"]
+    assert group.actions()[1].due_on == date(2027, 3, 1)
+    assert not group.decisions()
+    assert [action.title for action in group.actions()] == TITLES
+
+
+@pytest.mark.extended
+@pytest.mark.parametrize("layout", LAYOUTS)
+def test_resending_a_layout_changes_nothing(group, layout):
+    save_accepting_all(group, LAYOUTS[layout])
+
+    group.save(2, f"Present: Anna, Piet\n\n{LAYOUTS[layout]}\n\nIt rained.")
+
+    assert group.statuses() == ["done", "open", "cancelled", "done"]
+    assert group.actions()[1].due_on == date(2027, 3, 1)
+
+
+def test_status_row_leaves_no_copy_or_warning_in_the_preview(group):
+    for layout in ("status column", "in a review"):
+        items = group.preview(2, LAYOUTS[layout]).draft.items
+
+        assert all(item.numbers and not item.is_unread for item in items), layout
+
+
+def test_short_name_in_a_report_does_not_rename_the_action(group):
+    group.save(2, "Actions\n- [x] Registration page (Piet)\n- Zoom licence - dropped")
+
+    assert group.statuses() == ["open", "open", "cancelled", "done"]
+    assert [action.title for action in group.actions()] == TITLES
+
+
+def test_ticked_box_in_other_words_is_suggested_as_done(group):
+    save_accepting_all(group, "- [x] Contents overview, guide v2 (Piet)")
+
+    assert group.statuses() == ["done", "open", "open", "open"]
+
+
+def test_remark_before_a_colon_is_not_the_subject(group):
+    save_accepting_all(group, "Good news first: the registration page is finally up!")
+
+    assert group.statuses() == ["open", "open", "open", "done"]
+
+
+@pytest.mark.parametrize(
+    ("when", "day"), [("Term is moved to 17. 2.", 17), ("he says friday", 19)]
+)
+def test_new_date_may_have_spaces_or_no_capital(group, when, day):
+    save_accepting_all(group, f"Registration page is not ready, {when}")
+
+    assert group.actions()[3].due_on == date(2027, 2, day)
+
+
+def test_nothing_else_near_a_status_closes_an_action(group):
+    for text in (
+        "Done\n- Budget\n\nRegistration page (Piet)",
+        "Done\n- Budget\nNext steps\n- Registration page (Piet)",
+        "Done\nBudget\nTo do\nRegistration page (Piet)",
+        "Done\n- Budget\nTalked about\n- Registration page",
+        "Done\n- Registration page, but the form is still missing",
+        "Done: registration page, except for the form",
+        "Done: budget. Registration page is next",
+        "To be done\n- Registration page (Piet)",
+        "Not done\n- Registration page (Piet)",
+        "What | Who | Status\nRegistration page | Piet | half done",
+        "What | Who | Done by\nRegistration page | Piet | 1 March",
+    ):
+        draft = group.preview(2, f"Present: Anna, Piet\n\n{text}").draft
+
+        closing = (item for item in (*draft.items, *draft.to_review) if item.is_done)
+        assert not any(item.selected or item.is_untouched for item in closing), text
+
+
+def test_new_task_in_a_status_table_is_added(group):
+    save_accepting_all(
+        group,
+        "What | Who | Status\n"
+        "Translate the registration page | Anna | started on Monday\n"
+        "Poster for the webinar | Piet | first sketch made",
+    )
+
+    assert group.statuses() == ["open"] * 6
