@@ -16,7 +16,12 @@ from bot.intents.named_records import (
     recognise_named_record,
     recognise_own_action,
 )
-from bot.intents.series_breaks import asks_for_break, changes_schedule, months_of_break
+from bot.intents.series_breaks import (
+    asks_for_break,
+    changes_schedule,
+    months_of_break,
+    new_schedule_in,
+)
 from bot.intents.slot_filling import describe_section
 from bot.intents.slots import REFERENCE, find_dates, in_english
 from bot.intents.vote_requests import (
@@ -179,6 +184,8 @@ def _series_change(
             about += f" skip {' '.join(months)}"
     elif changes_schedule(line, context.upcoming):
         label = "Open the meeting series to change its schedule"
+        if when := new_schedule_in(line):
+            about += f" meet {when}"
     else:
         return None
     invocation = Invocation("/meeting", about, asks_first=True)

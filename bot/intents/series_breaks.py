@@ -45,11 +45,19 @@ _NEW_SCHEDULE = re.compile(
     r"(?:so )?(?:from now on,? |in future,? )?"
     rf"we(?: will|.ll)? meet .*(?:{_WEEKDAY}|\d)"
 )
+_FROM_NOW_ON = re.compile(r"(?i)\b(?:from now on|in future)\b")
+_WHEN = re.compile(r"(?i)\b(?:meet|(?:meetings?|call) to) (.+)")
 
 
 def changes_schedule(line: str, upcoming: Sequence[Meeting]) -> bool:
     """Whether a line asks to move a whole series, rather than one meeting."""
     return bool(upcoming and upcoming[0].series_id and _NEW_SCHEDULE.match(line))
+
+
+def new_schedule_in(line: str) -> str:
+    """Return the words that say when the meetings are to be, if there are any."""
+    match = _WHEN.search(_FROM_NOW_ON.sub("", line))
+    return match[1].strip(" .,!?") if match else ""
 
 
 def asks_for_break(line: str, upcoming: Sequence[Meeting]) -> bool:

@@ -17,11 +17,7 @@ from bot.domain.scheduling.planning import (
     meeting_form_values,
     recurrence_form_values,
 )
-from bot.domain.scheduling.typed_details import (
-    read_details,
-    read_lead_times,
-    read_skipped_months,
-)
+from bot.domain.scheduling.typed_details import read_details, read_series_changes
 from bot.domain.scheduling.views import MeetingChange, SeenVersions
 from bot.services.actions import queries as action_queries
 from bot.services.meetings import queries as meeting_queries
@@ -173,22 +169,19 @@ def _split_name(text: str, joiner: str) -> tuple[str, str]:
 
 
 def reminders_command(request: Request, text: str) -> None:
-    """Open the form of a meeting's series, with typed reminders or months to skip."""
+    """Open the form of a meeting's series, with what was typed filled in."""
     name, when = split_reference(text)
     editable = request.read(scheduling_commands.editable, text=name)
     if editable.series is None:
         raise UnavailableError(_NO_SERIES.format(editable.meeting.ref))
     values = meeting_form_values(editable.meeting)
     values |= recurrence_form_values(editable.series)
-    lead_times = read_lead_times(when)
-    values["reminders"] = lead_times or values["reminders"]
-    skipped = read_skipped_months(when)
-    values["skip_months"] = (*dict.fromkeys((*values["skip_months"], *skipped)),)
+    changes, unused = read_series_changes(when, values, today=request.today)
     state = _form_state(request, editable)
-    state = replace(state, scope=SeriesScope.FOLLOWING, typed=values)
+    state = replace(state, scope=SeriesScope.FOLLOWING, typed=values | changes)
     # Not collapsed, which would hide the reminders.
     open_view(request.args, scheduling_modals.series_modal(state))
-    request.report_unused("" if lead_times or skipped else when)
+    request.report_unused(unused)
 
 
 def _submit_edit(request: Request) -> Post | View:

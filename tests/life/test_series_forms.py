@@ -84,3 +84,34 @@ def test_only_a_request_for_a_break_offers_the_series(chair):
     }
     for typed, is_break in cases.items():
         assert ("months to skip" in chair.say(typed).last.reply) == is_break, typed
+
+
+@pytest.mark.parametrize(
+    ("typed", "starts"),
+    [
+        ("from now on we meet on Thursdays, same time", ["12-10 10:00", "01-14 10:00"]),
+        (
+            "from now on we meet on the third Thursday at 14:00",
+            ["12-17 14:00", "01-21 14:00"],
+        ),
+        ("move our meetings to the last Friday", ["12-25 10:00", "01-29 10:00"]),
+        ("move all meetings to 14:00", ["12-08 14:00", "01-12 14:00"]),
+        ("change the schedule", ["12-08 10:00", "01-12 10:00"]),
+    ],
+)
+def test_new_schedule_is_filled_in(chair, typed, starts):
+    schedule_series(chair)
+
+    chair.say(typed).press("Yes")
+    chair.do("previews", chair.client.submit).do("saves", chair.client.submit)
+
+    stored = chair.group.bot.values("SELECT starts_local FROM meeting ORDER BY number")
+    assert [str(start)[5:16] for start in stored][:2] == starts
+
+
+def test_part_of_a_new_schedule_that_is_not_used_is_quoted(chair):
+    schedule_series(chair)
+
+    chair.say("from now on we meet on Thursdays or Fridays").press("Yes")
+
+    assert "or Fridays" in chair.last.reply

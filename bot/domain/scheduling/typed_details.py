@@ -13,7 +13,7 @@ from bot.domain.common.dates.phrases import EMPHASIS, DatePhrase, parse_tokens, 
 from bot.domain.common.dates.times import day_and_time, parse_minutes, with_colons
 from bot.domain.common.dates.tokeniser import tokenise
 from bot.domain.common.dates.tokens import Token, TokenKind, encode, grammar, kind_set
-from bot.domain.common.form_input import URL_LIMIT
+from bot.domain.common.form_input import URL_LIMIT, FormValues
 from bot.domain.meetings.models import MeetingFormat
 from bot.domain.scheduling import planning
 from bot.domain.scheduling.planning import DURATION_RANGE, TITLE_LIMIT, Repeats
@@ -144,6 +144,41 @@ def read_details(
     return TypedDetails(values, unused, reader.possible_days)
 
 
+def read_series_changes(
+    text: str, current: FormValues, *, today: date
+) -> tuple[FormValues, str]:
+    """Return the changes to a series' form values, and the text that is left over."""
+    if text.startswith("meet "):
+        return _read_new_schedule(text.removeprefix("meet "), current, today)
+    if lead_times := read_lead_times(text):
+        return {"reminders": lead_times}, ""
+    if skipped := read_skipped_months(text):
+        months = dict.fromkeys((*current["skip_months"], *skipped))
+        return {"skip_months": tuple(months)}, ""
+    return {}, text
+
+
+def _read_new_schedule(
+    text: str, current: FormValues, today: date
+) -> tuple[FormValues, str]:
+    """Read "on the third Thursday at 14:00"."""
+    reader = _Reader(text, today)
+    reader.take_title_and_link()
+    clock = reader.take_time()
+    is_weekly = current["repeats"] == Repeats.WEEKS
+    day = date.fromisoformat(str(current["day"]))
+    if current["repeats"] == Repeats.LAST_WEEKDAY:
+        day = reader.take_weekday(day, -1)
+    else:
+        day = reader.take_weekday(day, 0 if is_weekly else _week_of(day))
+    reader.values["day"] = str(day)
+    reader.values |= day_and_time(
+        clock, today=today, near=day, zone=str(current["zone"])
+    )
+    reader.take_rest(is_title=False)
+    return {**reader.values}, ", ".join(filter(None, reader.unused))
+
+
 def read_lead_times(text: str) -> tuple[str, ...]:
     """Read "1 day and 1 hour before"; empty unless all of them are on offer."""
     minutes = {"w": 7 * 24 * 60, "d": 24 * 60, "h": 60, "m": 1}
@@ -271,9 +306,22 @@ class _Reader:
         if is_start and may_alternate and not _is_nth(day, nth, weekday):
             self.values |= {"repeats": Repeats.WEEKS.value, "every": "2"}
             return day
-        while not _is_nth(day, nth, weekday):
-            day += timedelta(days=1)
-        return day
+        return _next_nth(day, nth, weekday)
+
+    def take_weekday(self, near: date, usual_nth: int) -> date:
+        """Move a series' next day to another weekday, in its own week or month."""
+        rule = self._take(rf"\b(?:({_NTH}) )?({_WEEKDAY})s?\b")
+        if not rule:
+            return near
+        nth = tokenise(rule[1])[0].value if rule[1] else usual_nth
+        if nth:
+            repeats = Repeats.LAST_WEEKDAY if nth < 0 else Repeats.WEEKDAY
+            self.values["repeats"] = repeats.value
+        if nth and not usual_nth:
+            self.values["every"] = "1"
+        first = near.replace(day=1) if nth else near - timedelta(days=near.weekday())
+        day = max(first, self.today + timedelta(days=1))
+        return _next_nth(day, nth, tokenise(rule[2])[0].value)
 
     def _take_interval(self) -> None:
         self.text = re.sub(r"\b(?:every|each) 1[45] days", "every 2 weeks", self.text)
@@ -434,8 +482,18 @@ def _as_weekday(token: Token) -> Token:
     return token._replace(kind=TokenKind.WEEKDAY) if is_short else token
 
 
+def _next_nth(day: date, nth: int, weekday: int) -> date:
+    while not _is_nth(day, nth, weekday):
+        day += timedelta(days=1)
+    return day
+
+
+def _week_of(day: date) -> int:
+    return (day.day + 6) // 7
+
+
 def _is_nth(day: date, nth: int, weekday: int) -> bool:
     """Whether it is the nth such weekday of its month; -1 is the last, and 0 any."""
     is_last = (day + timedelta(weeks=1)).month != day.month
-    is_in_week = is_last if nth < 0 else nth in {0, (day.day + 6) // 7}
+    is_in_week = is_last if nth < 0 else nth in {0, _week_of(day)}
     return is_in_week and day.weekday() == weekday

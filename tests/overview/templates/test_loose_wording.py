@@ -318,7 +318,7 @@ def test_drafting_the_paper_is_understood(text):
     ],
 )
 def test_lasting_change_opens_the_series(text):
-    assert offered(text) == [SERIES]
+    assert [line.partition(" meet ")[0] for line in offered(text)] == [SERIES]
 
 
 @pytest.mark.parametrize(
@@ -333,7 +333,7 @@ def test_lasting_change_opens_the_series(text):
     ],
 )
 def test_single_change_or_remark_opens_no_series(text):
-    assert SERIES not in offered(text)
+    assert not any(line.startswith(SERIES) for line in offered(text))
 
 
 @pytest.mark.parametrize(
