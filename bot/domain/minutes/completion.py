@@ -57,6 +57,7 @@ _UNFINISHED = any_of(rf"""{signals.CHANGE}, {vocabulary.OPEN}(?<!new), rest,
 _SETBACK = any_of(rf"""but, however, except, apart from, still, yet, lacks?, nearly,
     missing,
     almost, late, behind, started, beg[au]n, busy, stuck, underway, barely, slow(?:ly)?,
+    was (?:planned|due|scheduled),
     forgot(?:ten)?, sorry, tried, supposed to, keeps \w+ing, next (?:week|month),
     (?:could|did|has|have) ?n[o\u2019']t,
     \w+ (?:of|from) (?:the )?(?!{signals.DAY})(?:\d\d?|three|four|five|six|ten)""")
@@ -69,7 +70,9 @@ _FINDINGS = re.compile(
 )
 _ENQUIRY = "^(?:contact|ask|call|talk|speak|approach)"
 _REPLY = re.compile(r", they (?:are|were|like|said|want|have) [^.]+")
-_RESPONSES = re.compile(r"(?:,| and) we have \w+ (?:answers|replies|responses) so far")
+_RESPONSES = re.compile(
+    r"(?:,| and) we have \w+ (?:answers|replies|responses|registrations) so far"
+)
 _NO_ANSWER = re.compile(
     r"(?i)[,.;] (?:but )?(?:no (?:answer|reply|response|reaction)s?(?: yet| so far)?"
     r"|(?:an|the|their) (?:answer|reply) (?:is|has) not [^,.;]+"
@@ -128,7 +131,7 @@ def progress_of(report: str, task: str, *, is_listed: bool) -> Progress:
 def _without_content(report: str, task: str) -> str:
     """Leave out what came of a talk, mailing or enquiry, which is not its progress."""
     report = _FINDINGS.sub(r"\1", report)
-    if mentions(f"^(?:{_SEND})", task) and not _has_steps(task):
+    if mentions(f"^(?:{_SEND}|write to)", task) and not _has_steps(task):
         report = _NO_ANSWER.sub("", _RESPONSES.sub("", report))
     is_open = mentions(f"{_UNFINISHED}|next (?:week|month)", report)
     is_answered = mentions(_ENQUIRY, task) and not is_open

@@ -2,7 +2,7 @@
 
 import re
 from calendar import month_name
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import partial
 from itertools import islice, takewhile
@@ -117,9 +117,10 @@ def find_reports(
 
     ``items`` have been read from the same text, and ``key_of`` finds a member by name.
     """
+    lines = report_lines(text, partial(_names_any, actions))
     passages = [
         passage
-        for line in _read_lines(text, items, key_of)
+        for line in _read_lines(lines, items, key_of)
         for passage in _passages(line)
     ]
     found = _assign(passages, actions)
@@ -140,6 +141,11 @@ def find_reports(
         if is_shared or is_weak or starts.count(first) > 1:
             progress = Progress.UNCLEAR
         yield Report(action=action, text=words, progress=progress, items=read)
+
+
+def _names_any(actions: Sequence[NotesItem], heading: str) -> bool:
+    words = stems(heading)
+    return any(_overlaps(words, stems(action.outcome.text)) for action in actions)
 
 
 def _without_next_topic(passage: _Passage, action: NotesItem) -> list[_Sentence]:
@@ -176,12 +182,12 @@ def is_report(item: NotesItem) -> bool:
 
 
 def _read_lines(
-    text: str, items: Sequence[NotesItem], key_of: Callable[[str], str]
+    texts: Iterable[str], items: Sequence[NotesItem], key_of: Callable[[str], str]
 ) -> Iterator[list[_Sentence]]:
     # Only the start of a text is stemmed, so a paragraph is taken by its sentences.
     lines = {
         line: set[str]().union(*map(stems, split_statements(line)))
-        for line in islice(report_lines(text), _MAX_LINES)
+        for line in islice(texts, _MAX_LINES)
     }
     sources = [_source_of(item, lines) for item in items]
     for line in lines:
@@ -212,13 +218,14 @@ def _read_sentence(
     own = tuple(item for item in items if _overlaps(stems(item.text), stems(text)))
     is_change = mentions(_ALTERS, text)
     is_new = any(map(_is_new, own)) and not is_change
+    is_numbered = any(item.row for item in own)
     return _Sentence(
         text=text,
         words=words,
         topic=words & stems(_TOPIC_END.split(text)[0]),
         people=set(map(key_of, _NAME.findall(text))),
         items=own,
-        is_other_business=is_new or mentions(NEXT_DATE, text),
+        is_other_business=is_new or is_numbered or mentions(NEXT_DATE, text),
         is_change=is_change,
         has_status=states_progress(text) or any(map(is_report, own)),
     )

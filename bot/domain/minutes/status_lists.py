@@ -1,57 +1,109 @@
 """Rewrite tables and lists of how actions stand as one report per line."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import replace
+from itertools import chain, islice, pairwise, takewhile
 
 from bot.domain.minutes.completion import is_unfinished, states_progress
 from bot.domain.minutes.notes import tables, vocabulary
 from bot.domain.minutes.notes.lines import NotesLine, read_row
-from bot.domain.minutes.notes.prose import plain_lines, split_statements
+from bot.domain.minutes.notes.prose import MAX_PARAGRAPH, split_statements
 from bot.domain.minutes.notes.sections import section_of
 from bot.domain.minutes.notes.statuses import STATE
 from bot.domain.minutes.notes.vocabulary import mentions
 
 _STATUS = (
-    rf"(?!new)(?:still |already )?(?:{STATE})"
+    rf"(?!new)(?:still |already )?(?:{STATE}|stopped|late|delayed)"
     r"(?: actions| tasks)?(?: since(?: \w+){1,4}| so far| this month)?"
 )
 _CLOSED = f"{vocabulary.DONE}|{vocabulary.CANCELLED}"
 _NEXT_ENTRY = re.compile(r"[,;] (?![^()]*\))")
-_MAX_LINE = 500
+_ROW_NUMBER = re.compile(r"[\d.]+")
 
 
-def report_lines(text: str) -> Iterator[str]:
-    """Yield the lines of notes, each with any status that its layout gives it."""
+def report_lines(text: str, names_action: Callable[[str], bool]) -> Iterator[str]:
+    """Yield each line of notes with the subject or status that its layout implies.
+
+    ``names_action`` tells whether a few words are the short name of an open action.
+    """
     status = ""
-    is_bulleted = False
-    for raw in text.split("\n"):
-        line = read_row(raw[:_MAX_LINE])
-        if _is_status(line.text.removesuffix(":")):
+    lines = _with_details([*_read(text)], names_action)
+    for previous, line in pairwise(chain([NotesLine(text="")], lines)):
+        if _starts_list(line, is_in_list=bool(status)):
             status = line.text.removesuffix(":")
-            is_bulleted = False
             continue
-        if line.cells:
-            yield from _row_report(line)
-        if _ends_list(line, is_bulleted=is_bulleted):
+        if _ends_list(line, previous):
             status = ""
-        is_bulleted = line.is_bullet
-        for plain in () if line.cells else plain_lines(raw):
-            yield from [_with_status(plain, status)] if status else _entries(plain)
+        if line.cells:
+            yield from _row_report(line.cells)
+        elif status:
+            yield _with_status(line.text, status)
+        else:
+            yield from _entries(line.text)
+
+
+def _read(text: str) -> Iterator[NotesLine]:
+    """Read each line on its own, since terse notes look like wrapped text."""
+    for above, raw in pairwise(["", *text.split("\n")]):
+        # A pair of tildes strikes words out.
+        if len(raw) > MAX_PARAGRAPH or raw.count("~") > 1:
+            continue
+        line = read_row(raw)
+        if line.text and not line.is_struck:
+            yield replace(line, follows_blank=not above.strip())
+
+
+def _with_details(
+    lines: Sequence[NotesLine], names_action: Callable[[str], bool]
+) -> Iterator[NotesLine]:
+    """Join the name of an action and the points that are indented beneath it."""
+    at = 0
+    while at < len(lines):
+        line = lines[at]
+        at += 1
+        details = _children(line, islice(lines, at, None))
+        is_name = details and (line.is_short or not states_progress(line.text))
+        if is_name and names_action(line.text):
+            at += len(details)
+            points = ". ".join(map(_as_point, details))
+            line = replace(line, text=f"{line.text.removesuffix(':')}: {points}")
+        yield line
+
+
+def _children(parent: NotesLine, below: Iterable[NotesLine]) -> list[NotesLine]:
+    return [*takewhile(lambda line: line.indent > parent.indent, below)]
+
+
+def _as_point(line: NotesLine) -> str:
+    return line.text[0].upper() + line.text[1:].rstrip(".")
 
 
 def _is_status(text: str) -> bool:
     return mentions(f"^{_STATUS}$", text)
 
 
-def _ends_list(line: NotesLine, *, is_bulleted: bool) -> bool:
-    if not line.text or line.cells or line.is_title:
+def _starts_list(line: NotesLine, *, is_in_list: bool) -> bool:
+    """Whether a line such as "Done" heads a list, and isn't about the line above."""
+    is_apart = line.follows_blank or (is_in_list and line.is_title)
+    is_heading = is_apart and not (line.is_bullet or line.indent)
+    return is_heading and _is_status(line.text.removesuffix(":"))
+
+
+def _ends_list(line: NotesLine, previous: NotesLine) -> bool:
+    if line.cells or line.is_title:
         return True
-    return not line.is_bullet and (is_bulleted or section_of(line.text) is not None)
+    if line.is_bullet:
+        return line.follows_blank and not (previous.is_bullet or previous.is_title)
+    return line.follows_blank or previous.is_bullet or section_of(line.text) is not None
 
 
 def _with_status(entry: str, status: str) -> str:
-    """Add its list's status to an entry, unless the entry states its own."""
-    return entry if states_progress(entry) else f"{entry.rstrip('.')}: {status}"
+    """Add its list's status to an entry's subject, unless the entry states its own."""
+    subject, *rest = split_statements(entry)
+    if states_progress(subject):
+        return entry
+    return " ".join([f"{subject.rstrip('.')}: {status}.", *rest]).removesuffix(".")
 
 
 def _entries(line: str) -> list[str]:
@@ -63,10 +115,9 @@ def _entries(line: str) -> list[str]:
     return [_with_status(entry, label) for entry in _NEXT_ENTRY.split(entries)]
 
 
-def _row_report(row: NotesLine) -> Iterator[str]:
-    """Yield a row whose last cell says in the writer's own words how a task stands."""
-    *others, last = row.cells
-    is_header = len(tables.read_header(row.cells)) > 1
-    is_numbered = any(cell[:1].isdigit() for cell in others[:1])
-    if others and states_progress(last) and not (is_header or is_numbered):
-        yield " - ".join(filter(None, row.cells))
+def _row_report(cells: Sequence[str]) -> Iterator[str]:
+    """Yield a row that says how its subject stands."""
+    written = [each for each in cells if each and not _ROW_NUMBER.fullmatch(each)]
+    is_header = len(tables.read_header(cells)) > 1
+    if any(map(states_progress, written[1:])) and not is_header:
+        yield " - ".join(written)

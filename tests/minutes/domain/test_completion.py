@@ -107,6 +107,13 @@ _GUIDE = "Write the guide for hospitals"
         ("Send the letter", "The letter was sent. An answer is not yet there.", "DONE"),
         ("Send the letter", "Letter not sent, waiting for their answer.", "OPEN"),
         ("Get an answer to the letter", "Letter sent, no answer yet.", "OPEN"),
+        ("Write to the mayor", "My letter was sent, no reply so far", "PROBABLY_DONE"),
+        (
+            "Send the invitation",
+            "Anna sent the invitation and we have 31 registrations so far.",
+            "DONE",
+        ),
+        (_GUIDE, "Guide. Was planned for January, will be now 18 February.", "OPEN"),
         ("Get the NDAs signed", "The NDAs are all signed.", "PROBABLY_DONE"),
         ("Get the NDAs signed", "Two NDAs are not signed.", "OPEN"),
         (_GUIDE, "The guide is up on the website.", "DONE"),

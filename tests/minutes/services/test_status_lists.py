@@ -6,7 +6,7 @@ import pytest
 
 from bot.services.minutes.notes import answers
 
-from support.meetings.monthly_minutes import after_first_minutes, table
+from support.meetings.monthly_minutes import after_first_minutes, owner_of, table
 
 ROWS = (
     "1 | Draft the table of contents for the guide | Piet | 1 February 2027 | Open",
@@ -45,6 +45,22 @@ LAYOUTS = {
         "PENDING\na) Table of contents - Piet sent it\nb) Irish tenders, 1 March\n"
         "c) Zoom licence - stopped for good\nd) Registration page is online"
     ),
+    "numbered rows": (
+        "No. | Item | Outcome\n1 | Table of contents | Piet presented it. Complete.\n"
+        "2 | Irish tenders | Not in yet. Anna has been promised them for 1 March.\n"
+        "3 | Zoom licence | Will not go ahead.\n4 | Registration page | Online."
+    ),
+    "indented points": (
+        "1. Open items\n   a. Table of contents\n      i. Finished.\n"
+        "   b. Irish tenders\n      i. Anna has two of the five.\n"
+        "      ii. Now due 1 March.\n   c. Zoom licence\n      - no longer needed\n"
+        "   d. Registration page\n      - it is online\n      - ~50 people signed up"
+    ),
+    "checkboxes": (
+        "From last time\n☑ Table of contents (Piet)\n☑ Registration page (Piet)\n"
+        "☐ Irish tenders (Anna) - still waiting, now 1 March\n\n"
+        "STOPPED\n- Zoom licence. The cluster has its own."
+    ),
     "headings": (
         "DONE SINCE LAST TIME\nTable of contents (Piet)\nRegistration page (Piet)\n\n"
         "Still open\n- Irish tenders (Anna), 1 March\n\nDropped:\n- Zoom licence"
@@ -52,6 +68,10 @@ LAYOUTS = {
     "headings without gaps": (
         "**Done**\n- Table of contents\n- Registration page\n"
         "**In progress**\n- Irish tenders, 1 March\n**Cancelled**\n- Zoom licence"
+    ),
+    "headings from Word": (
+        "## Done\n\n- Table of contents\n\n- Registration page\n\n"
+        "## Ongoing\n\n- Irish tenders, 1 March\n\n## Dropped\n\n- Zoom licence"
     ),
     "labels": (
         "Done: table of contents (Piet, thanks), registration page (Piet)\n"
@@ -138,6 +158,13 @@ def test_nothing_else_near_a_status_closes_an_action(group):
         "Done\n- Registration page, but the form is still missing",
         "Done: registration page, except for the form",
         "Done: budget. Registration page is next",
+        "Registration page: ~~done~~ Piet",
+        "Late\n- Registration page (Piet). Was planned for January, now in the spring",
+        "- Poster\n    - the budget\n    - finished\n- Registration page",
+        "Poster (Anna)\nCompleted\nRegistration page (Piet)",
+        "- Poster (Anna)\nDONE\n- Registration page (Piet)",
+        "Poster (Anna)\n\nCompleted\n\nRegistration page (Piet)",
+        "- Poster (Anna)\n\nCompleted\n\n- Registration page (Piet)",
         "To be done\n- Registration page (Piet)",
         "Not done\n- Registration page (Piet)",
         "What | Who | Status\nRegistration page | Piet | half done",
@@ -145,8 +172,52 @@ def test_nothing_else_near_a_status_closes_an_action(group):
     ):
         draft = group.preview(2, f"Present: Anna, Piet\n\n{text}").draft
 
-        closing = (item for item in (*draft.items, *draft.to_review) if item.is_done)
+        items = (*draft.items, *draft.to_review)
+        closing = (item for item in items if item.is_done and item.numbers)
         assert not any(item.selected or item.is_untouched for item in closing), text
+
+
+def test_doing_it_instead_is_a_handover_and_no_task(group):
+    save_accepting_all(
+        group, "Nurses SIG\n\nRegistration page - not started. Anna will do it instead."
+    )
+
+    assert [owner_of(action) for action in group.actions()[3:]] == ["Anna Tamm"]
+
+
+@pytest.mark.parametrize(
+    ("text", "tasks"),
+    [
+        (
+            "Anna\nWill ask the school.\n\nPiet:\n- will send the slides",
+            {"Ask the school": "Anna Tamm", "Send the slides": "Piet Sousa"},
+        ),
+        ("Anna\nHas a new job.\nHe will retire.\n\nWill send nothing", {}),
+        ("Anna\nHas a new job.\nThe hospital\nwill send its report", {}),
+        (
+            "No. | Item | Outcome\n5 | Requirements | Anna will write the brief.",
+            {"Write the brief": "Anna Tamm"},
+        ),
+        ("Still to arrange:\n- an interpreter (Anna)", {"An interpreter": "Anna Tamm"}),
+        ("NEW\n- Anna: talk to the bank", {"Talk to the bank": "Anna Tamm"}),
+        ("We need a flyer -> Anna writes a draft", {"Write a draft": "Anna Tamm"}),
+    ],
+)
+def test_layout_gives_a_new_task_its_owner(group, text, tasks):
+    save_accepting_all(group, text)
+
+    assert {each.title: owner_of(each) for each in group.actions()[4:]} == tasks
+
+
+def test_decisions_under_a_heading_or_a_second_label(group):
+    save_accepting_all(
+        group, "- Also decided: it is in English\n\nWhat we decided\nEntry is free."
+    )
+
+    assert [text for _, text in group.decisions()] == [
+        "It is in English",
+        "Entry is free",
+    ]
 
 
 def test_new_task_in_a_status_table_is_added(group):

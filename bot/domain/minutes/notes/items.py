@@ -459,7 +459,7 @@ class ItemCollector:
                 self._add_by_number(line)
                 is_read = self._add_status(line) or self._add_marked(line)
                 if not (is_read or self._decisions.add_entry(line)):
-                    self._add_prose(text)
+                    self._guess(line)
                 self._previous = text or self._previous
 
     def _starts_table(self, line: NotesLine) -> bool:

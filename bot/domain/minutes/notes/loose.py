@@ -24,7 +24,7 @@ _WILL = (
     rf"| {_ADVERBS}(?:will|must|should|ha(?:s|ve) to|is \w+ed to|undertook to)"
 )
 _TASK = re.compile(
-    r"(?:^|(?<=[:,;] )|(?<= so )|(?<= and ))"
+    r"(?:^|(?<=[:,;>→] )|(?<= so )|(?<= and ))"
     r"(?P<owner>[A-ZÀ-Þ]\w*(?: (?:and )?[A-ZÀ-Þ]\w*)?|\w+)"
     rf"(?:(?P<future>{_WILL})"
     rf"|(?P<noun> [-=]?>| →|{_BE} (?:responsible for|in charge of)| undertook)"

@@ -22,7 +22,7 @@ from bot.domain.minutes.notes.prose import split_statements
 from bot.domain.minutes.notes.vocabulary import pattern
 
 _MARKER = (
-    r"(?<![\w/-])(?P<open>[(\[<#@])?(?:new )?(?P<word>"
+    r"(?<![\w/-])(?P<open>[(\[<#@])?(?:new |also (?=\w+:))?(?P<word>"
     rf"(?P<decision>{vocabulary.DECISION})|{vocabulary.ACTION}|(?P<weak>{vocabulary.WEAK_ACTION})"
     rf"|(?P<short>{vocabulary.ABBREVIATED_ACTION}))"
     r"(?P<number> ?(?:#|[ad]-?|-)?\d[\d./-]{0,12})?(?![\w'])"

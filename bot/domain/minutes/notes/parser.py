@@ -25,6 +25,7 @@ from bot.domain.minutes.notes.participants import attendance_reports
 from bot.domain.minutes.notes.participants.attendance import read_attendance
 from bot.domain.minutes.notes.people import NameRecogniser
 from bot.domain.minutes.notes.prose import find_speakers, split_statements
+from bot.domain.minutes.notes.round_table import with_speakers
 from bot.domain.minutes.notes.sections import with_sections
 from bot.domain.minutes.notes.template import places
 from bot.domain.minutes.notes.template.filled_in import FilledInReader, written_text
@@ -191,6 +192,7 @@ def _parse(
     if assembly.is_formal:
         lines = with_margin_restored(lines)
     day = held_on if is_day_known else stated_on or held_on
+    lines = [*with_speakers(lines, people)]
     items = ItemCollector(ActionReader(day, people), assembly)
     for section, line in with_sections([*with_agenda_items(lines)], people.is_person):
         items.add(section, line)

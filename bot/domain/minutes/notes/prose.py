@@ -16,7 +16,7 @@ _MAX_SUBJECT = 60
 _OPENING_TEXT = 2000
 _CLOSING_TEXT = 10_000
 _MAX_TOPIC = 200
-_MAX_PARAGRAPH = 3000
+MAX_PARAGRAPH = 3000
 _COMMITS = rf" (?:{vocabulary.WILL}|{vocabulary.WILL_IN_SENTENCE}) "
 _TENTATIVE = frozenset({"can", "could", "would"})
 # Recaps put a topic first, and minutes an introduction such as "After discussion,".
@@ -138,7 +138,7 @@ def split_statements(text: str) -> list[str]:
 def plain_lines(text: str) -> Iterator[str]:
     """Yield the lines without their bullets, except table rows and struck-out text."""
     for line in text.split("\n"):
-        if line.strip() and not (line[_MAX_PARAGRAPH:] or _ROW_OR_STRUCK.search(line)):
+        if line.strip() and not (line[MAX_PARAGRAPH:] or _ROW_OR_STRUCK.search(line)):
             yield _BULLET.sub("", line).strip()
 
 

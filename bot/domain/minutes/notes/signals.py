@@ -16,7 +16,8 @@ _THINKS = any_of("""think, feel, believe, know, see, doubt, fear, hope, expect, 
 _SAYS = any_of("""say, tell, report, explain, describe, present, show, mention, note,
     notice, observe, propose, suggest, recommend, confirm, inform, announce, add, point,
     stress, underline, warn, remind, insist, argue, complain, blame, admit, comment,
-    answer, thank, welcome, greet, apologi[sz]e, discuss, talk, remark, count""")
+    answer, thank, welcome, greet, apologi[sz]e, discuss, talk(?!s? to),
+    remark, count""")
 _STANDS = any_of("""seem, remain, lack, miss, owe, join, leave, attend, arrive, come,
     live, work, wait""")
 # In the present tense, any other verb may be a task or a decision.
@@ -32,7 +33,8 @@ CALLED_OFF = any_of(rf"""{vocabulary.CANCELLED}, scrapp?(?:ed)?, shelved, called
     we (?:\w+ ){{0,3}}(?:drop|cancel|stop|strike|skip|abandon|forget),
     we let (?:\w+ )?(?:go|fall), falls? away, (?:give|gave|given|giving) (?:\w+ )?up,
     no (?:need|point|sense), (?:not|\w+n.t) (?:\w+ ){{1,4}}any ?(?:more|further),
-    not \w+ed further, will not be done""")
+    not \w+ed further, will not be done,
+    (?:not|\w+n.t) go(?:ing)? (?:ahead|forward)""")
 HANDOVER = any_of(r"""(?:tak\w+|took|hand\w*) (?:\w+ ){0,3}?over, reassigned,
     will (?:\w+ ){2,6}instead of (?!an? |the )\w+,
     instead of (?:me|him|her), continues? with (?:it|this), pick\w* (?:it|this) up,

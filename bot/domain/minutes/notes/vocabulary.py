@@ -41,6 +41,7 @@ DECISION = _any("""decisions?, decided, resolved, resolutions?, agreed, agreemen
 
 # List headings, and the filler words allowed around them: "Summary of new actions".
 ACTIONS = _any(f"""{ACTION}, {WEAK_ACTION}, ai'?s, homework, assignments, follow up,
+    still to (?:do|arrange), happens next,
     suites? a donner, d'actions?, nachsten schritte, ma(?:ss|ß)nahmen, pendenzen,
     weiteres vorgehen, arbeitsauftrage, folgeaufgaben, aufgabenverteilung, actielijst,
     actiepuntenlijst, (?:vervolg)?taken, vervolgstappen, volgende stappen,
@@ -65,7 +66,7 @@ RECAP_BOILERPLATE = _any("""rate these decisions.*, we've updated the .* section
 HEADING_FILLERS = _any("""summary, list, log, table, overview, recap, plan, of, the,
     new, key, main, agreed, suggested, proposed, immediate, assigned, individual, other,
     further, all, everyone, our, and, for, from, this, next, upcoming, today'?s?,
-    meeting, call, week, month, time, made, taken, reached, arising, identified,
+    what, meeting, call, week, month, time, made, taken, reached, arising, identified,
     required, items?, points?, owners?, deadlines?, responsibilities, wrap[ -]?up,
     closing, conclusions?, outcomes?, are, here, releve, liste, des?, les, et, prises,
     a, mener, venir, realiser, prevoir, suivre, suivi, nouvelles, und, neue,
@@ -80,7 +81,8 @@ EARLIER = _any("""review(?:ed|ing)?, previous, prior, last, past, old, earlier, 
     ruckblick, vorige?, openstaande, revision, seguimiento, anterior(?:es)?""")
 SUMMARY = _any("""(?:^|meeting |executive |action )(?:summary|overview), recap,
     zusammenfassung, samenvatting, ^resumen?""")
-REVIEW = _any("matters arising.*, offene punkte")
+REVIEW = _any("""matters arising.*, (?:from|since) last (?:time|month), offene punkte,
+    old (?:points|items)""")
 PRESENT = _any("""attendees?, attendance, attending, attended, in attendance, roll call,
     participants?, participating, who'?s here, ^(?:was |were )?there$, presente?s?,
     ^att$, presences?, anwesenheit,

@@ -31,6 +31,7 @@ from storage.actions import records as action_rows
 # More would not fit in a message once all are ticked.
 _MAX_TO_REVIEW = 15
 _SHARE_OF_WORDS = 0.3
+_STANDS_IN = "do it instead"
 _DROPPED = {Progress.DROPPED, Progress.PROBABLY_DROPPED}
 
 
@@ -210,6 +211,9 @@ def _unless_reported(
     is_change = any(numbers in changed for numbers in own)
     if item.is_decision:
         return _unticked(item) if is_change and not item.selected else item
+    is_stand_in = mentions(_STANDS_IN, item.text) and not item.numbers
+    if is_stand_in and any(mentions(_STANDS_IN, each.text) for each in reports):
+        return None
     if _is_mention(item) and (is_change or (own and item.has_free_status)):
         return None
     is_stated = item.numbers or item.row or item.is_cancelled
