@@ -178,7 +178,7 @@ def reminders_command(request: Request, text: str) -> None:
     values |= recurrence_form_values(editable.series)
     changes, unused = read_series_changes(when, values, today=request.today)
     state = _form_state(request, editable)
-    state = replace(state, scope=SeriesScope.FOLLOWING, typed=values | changes)
+    state = replace(state, scope=SeriesScope.FOLLOWING, typed={**values, **changes})
     # Not collapsed, which would hide the reminders.
     open_view(request.args, scheduling_modals.series_modal(state))
     request.report_unused(unused)

@@ -19,6 +19,7 @@ _NO_DEADLINE = re.compile(
 )
 _SPACED_DATE = re.compile(r"\b(\d\d?\.) (\d\d?\.)")
 _MAX_WORDS = 60
+_SHORT_WORD = 3
 _MAX_DATE_WORDS = 4
 # A later reading of "asked in March" is more likely a day in the past.
 _AHEAD = timedelta(days=270)
@@ -62,6 +63,8 @@ def _possible_owners(item: NotesItem) -> list[str]:
     if not (after or item.entry):  # prose names people for many other reasons
         return []
     words = [*reversed(_WORD.findall(before)), *_WORD.findall("".join(after))]
+    if item.comment.islower():  # short words could be mistaken for country codes
+        words = [word.title() if word[_SHORT_WORD:] else word for word in words]
     return [
         word.rstrip(".") for word in words if word[0].isupper() or word in {"me", "me."}
     ][:_MAX_WORDS]

@@ -19,6 +19,11 @@ _IS_FINISHED = re.compile(
     r"|.*\b(?:(?:has|have) (?:finished|completed)|(?:finished|completed) the) (.+)"
 )
 _CLAUSE_END = re.compile(r"[,;] | and | (?:says|said|reported|confirmed|me|us) that ")
+# "Drafted and will be sent" is one statement of how a task stands.
+_NEXT_CLAUSE = re.compile(
+    r"(?<=[,.]) | (?=and (?![^,.]*so far)"
+    r"(?!(?:\w+ ){0,2}(?:will|should|must|needs?|not|\w+n.t)\b))"
+)
 _LABELLED_DONE = re.compile(rf"(?i)\W*(.+?)(?::| -) .*, {_FINISHED}\W*")
 _SEND = "send|circulate|distribute"
 # What else shows that a task is finished, by the task's verb.
@@ -42,20 +47,22 @@ _ALL = "all|each|every"
 # Before a word in lower case, so not the day in "3 May".
 _QUANTITY = re.compile(
     r"(?<!all )\b(?i:\d+|one|two|three|four|five|six|seven|eight|most|several|few)"
-    r"(?= [a-z])(?! day| week| month)"
+    r"(?= [a-z])(?! day| week| month| eur)"
 )
-_IN_PLACE = "(?:in(?! on)|out|up|through|available|working(?! on))"
+_IN_PLACE = any_of("""in(?! on| the middle| touch| contact| charge), out, up, through,
+    available, working(?! on)""")
 _OUTCOME = any_of(rf"""{signals.PAST}, {vocabulary.DONE}, ready, live, online, ok,
-    ha(?:s|ve) (?:now )?all,
+    ha(?:s|ve) (?:now |them )?all, final(?![ -]\w),
     (?:is|are|been) (?:now |all |finally |already )?{_IN_PLACE}""")
-_UNFINISHED = any_of(rf"""{signals.CHANGE}, {vocabulary.OPEN}(?<!new), rest,
+_UNFINISHED = any_of(rf"""{signals.CHANGE}, (?<!the ){vocabulary.OPEN}(?<!new),
+    rest, out of time, \d\d? ?% (?:ready|{_FINISHED}),
     (?:is|are|still|just|only) missing, missing (?:is|are),
     remain\w*, waiting, half\w*, partly, working on, no (?:time|progress), not yet,
     will (?:\w+ ){{1,2}}(?:it|them), still (?:to|needs?),
     (?:by|to|until|till|within|before) (?:the )?(?:end|{signals.DAY})""")
 # In a later sentence, these are more often about the result: "It is still cheap".
-_SETBACK = any_of(rf"""but, however, except, apart from, still, yet, lacks?, nearly,
-    missing,
+_SETBACK = any_of(rf"""(?<!all )but, however, except, apart from, still, yet, lacks?,
+    nearly, missing,
     almost, late, behind, started, beg[au]n, busy, stuck, underway, barely, slow(?:ly)?,
     was (?:planned|due|scheduled),
     forgot(?:ten)?, sorry, tried, supposed to, keeps \w+ing, next (?:week|month),
@@ -164,9 +171,9 @@ def _first_status(report: str) -> str:
 
 def _status_in(report: str) -> str:
     """Return a report up to its outcome, as the rest often describes the result."""
-    clauses = _first_status(report).split(", ")
+    clauses = _NEXT_CLAUSE.split(_first_status(report))
     ends = (at for at, each in enumerate(clauses, start=1) if mentions(_OUTCOME, each))
-    return ", ".join(clauses[: next(ends, None)])
+    return " ".join(clauses[: next(ends, None)])
 
 
 def _extent_of(report: str, task: str, *, is_listed: bool) -> Progress:
@@ -276,7 +283,9 @@ def _names(phrase: str, task: str) -> bool:
 
 def main_stems(task: str) -> set[str]:
     """Return the stems of a task's verb and object."""
-    return stems(_PREPOSITION.split(task)[0])
+    first, *rest = _PREPOSITION.split(task)
+    # The object of "Apply for the permit" follows its preposition.
+    return stems(first if " " in first else " ".join([first, *rest[:1]]))
 
 
 def stems(text: str) -> set[str]:

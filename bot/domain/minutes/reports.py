@@ -31,7 +31,7 @@ from bot.domain.minutes.status_lists import report_lines
 
 _APPROVED = "approved|adopted|accepted|confirmed|agreed|ok"
 _WHICH_MINUTES = re.compile(rf"(?i)\b(?:M-\d+|{'|'.join(month_name[1:])})\b")
-_DELAYED = r"(?:not|\w+n.t) .* will (?:\w+ ){1,2}(?:it|them)"
+_DELAYED = r"(?:not|\w+n.t) .* (?:will|(?:expects|hopes) to) (?:\w+ ){1,2}(?:it|them)"
 _ALTERS = f"{signals.CHANGE}|{signals.CALLED_OFF}|{_DELAYED}"
 _MAX_LINES = 300
 _MAX_SENTENCES = 4
@@ -66,7 +66,11 @@ _STATEMENT = re.compile(
     rf"(?i)(?:^(?:\w+ ){{0,2}}| [-\u2013] ){_FINITE_VERB}\b| (?:is|was) |[.:] \w"
 )
 # The first word may be a noun: "List of courses: ...", "Call for papers was sent".
-_HAS_SUBJECT = re.compile(r"\w+ (?:for|of) \w+ (?:is|was) ")
+_HAS_SUBJECT = re.compile(r"\w+ (?:for|of) \w+(?: is| was|:) ")
+# Such a task has no object of its own, at most the topic that it was found under.
+_CONTINUATION = re.compile(
+    r"(?:Do|Finish|Complete|Have)(?: it| them)?(?: instead)?(?= \(| of |$)"
+)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -166,19 +170,29 @@ def _without_next_topic(passage: _Passage, action: NotesItem) -> list[_Sentence]
 
 def is_report(item: NotesItem) -> bool:
     """Whether an item only says how things stand, and so sets no new task."""
-    is_instruction = starts_with_verb(item.text)
+    is_instruction = starts_with_verb(item.text) and not _HAS_SUBJECT.match(item.text)
+    if continues_task(item) or (item.has_free_status and not is_instruction):
+        return True
     if not item.is_review:
-        has_status = item.is_done or item.has_free_status
-        is_fact = has_status or mentions(rf"(?<= ){_FINITE_VERB}", item.text)
+        is_fact = item.is_done or mentions(rf"(?<= ){_FINITE_VERB}", item.text)
         return is_fact and not (is_instruction or gives_work(item.text))
     if item.choices and (item.is_done or item.is_open):
         return True
     if is_instruction:
-        has_topic = not item.owners and re.search(": | - ", item.text)
-        is_task = not (has_topic or _HAS_SUBJECT.match(item.text))
+        is_task = bool(item.owners) or not re.search(": | - ", item.text)
     else:
         is_task = bool(item.owners) and not _STATEMENT.search(item.text)
     return not is_task and (item.is_done or item.is_open or not item.selected)
+
+
+def continues_task(item: NotesItem) -> bool:
+    """Whether an item is like "Finish it", and so only says who goes on with a task."""
+    return bool(_CONTINUATION.match(item.text))
+
+
+def _has_continuation(text: str, item: NotesItem) -> bool:
+    phrase = _CONTINUATION.match(item.text)
+    return phrase is not None and mentions(phrase[0].lower(), text)
 
 
 def _read_lines(
@@ -205,7 +219,8 @@ def _clauses_of(sentence: str) -> list[str]:
 def _source_of(item: NotesItem, lines: dict[str, set[str]]) -> str:
     """Return the line that an item was read from."""
     words = stems(f"{item.written} {item.text} {item.remark}")
-    found = [line for line in lines if len(words & lines[line]) * 2 > len(words)]
+    similar = [line for line in lines if len(words & lines[line]) * 2 > len(words)]
+    found = [line for line in lines if _has_continuation(line, item)] or similar
     return max(
         found, key=lambda line: (len(words & lines[line]), -len(line)), default=""
     )
@@ -215,7 +230,11 @@ def _read_sentence(
     text: str, items: Sequence[NotesItem], key_of: Callable[[str], str]
 ) -> _Sentence:
     words = stems(_NO_SUBJECT.sub("", text))
-    own = tuple(item for item in items if _overlaps(stems(item.text), stems(text)))
+    own = tuple(
+        item
+        for item in items
+        if _overlaps(stems(item.text), stems(text)) or _has_continuation(text, item)
+    )
     is_change = mentions(_ALTERS, text)
     is_new = any(map(_is_new, own)) and not is_change
     is_numbered = any(item.row for item in own)
@@ -307,8 +326,12 @@ def _evidence(action: NotesItem, passage: _Passage) -> int:
     main = main_stems(action.outcome.text) - verb
     evidence = sum(_MAIN_WORD if word in main else 1 for word in shared)
     evidence += not first.people.isdisjoint(action.outcome.owners)
-    evidence += any(item.is_review for item in first.items)
+    evidence += any(map(_is_listed, first.items))
     return evidence + _CHANGE * any(each.is_change for each in passage[:2])
+
+
+def _is_listed(item: NotesItem) -> bool:
+    return item.is_review or item.is_done or item.has_free_status
 
 
 def _has_other_topic(passage: _Passage, action: NotesItem) -> bool:

@@ -3,11 +3,12 @@
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
-from itertools import chain, islice, pairwise, takewhile
+from itertools import chain, filterfalse, islice, pairwise, takewhile
 
 from bot.domain.minutes.completion import is_unfinished, states_progress
 from bot.domain.minutes.notes import tables, vocabulary
 from bot.domain.minutes.notes.lines import NotesLine, read_row
+from bot.domain.minutes.notes.people import starts_with_verb
 from bot.domain.minutes.notes.prose import MAX_PARAGRAPH, split_statements
 from bot.domain.minutes.notes.sections import section_of
 from bot.domain.minutes.notes.statuses import STATE
@@ -119,5 +120,9 @@ def _row_report(cells: Sequence[str]) -> Iterator[str]:
     """Yield a row that says how its subject stands."""
     written = [each for each in cells if each and not _ROW_NUMBER.fullmatch(each)]
     is_header = len(tables.read_header(cells)) > 1
-    if any(map(states_progress, written[1:])) and not is_header:
-        yield " - ".join(written)
+    statuses = [at for at, cell in enumerate(written) if at and states_progress(cell)]
+    if statuses and not is_header:
+        end = statuses[0] + 1
+        # A later cell may have the next task, with a date of its own.
+        later = filterfalse(starts_with_verb, written[end:])
+        yield " - ".join([*written[:end], *later])

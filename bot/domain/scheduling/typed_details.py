@@ -153,7 +153,7 @@ def read_series_changes(
     if lead_times := read_lead_times(text):
         return {"reminders": lead_times}, ""
     if skipped := read_skipped_months(text):
-        months = dict.fromkeys((*current["skip_months"], *skipped))
+        months = dict.fromkeys((*(current["skip_months"] or ()), *skipped))
         return {"skip_months": tuple(months)}, ""
     return {}, text
 

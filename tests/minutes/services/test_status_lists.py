@@ -50,6 +50,16 @@ LAYOUTS = {
         "2 | Irish tenders | Not in yet. Anna has been promised them for 1 March.\n"
         "3 | Zoom licence | Will not go ahead.\n4 | Registration page | Online."
     ),
+    "comment column": (
+        "Action | Owner | Comment\nTable of contents | Piet | All approved\n"
+        "Irish tenders | Anna | Moved to 1 March\nZoom licence | Anna | Dropped\n"
+        "Registration page | Piet | Complete"
+    ),
+    "by person": (
+        "Who | Last month | Next\nPiet | Table of contents sent | -\n"
+        "Anna | Irish tenders not finished, moved to 1 March | Wait until 1 April\n"
+        "Anna | Zoom licence is no longer needed | -\nPiet | Registration page is up"
+    ),
     "indented points": (
         "1. Open items\n   a. Table of contents\n      i. Finished.\n"
         "   b. Irish tenders\n      i. Anna has two of the five.\n"
@@ -177,10 +187,18 @@ def test_nothing_else_near_a_status_closes_an_action(group):
         assert not any(item.selected or item.is_untouched for item in closing), text
 
 
-def test_doing_it_instead_is_a_handover_and_no_task(group):
-    save_accepting_all(
-        group, "Nurses SIG\n\nRegistration page - not started. Anna will do it instead."
-    )
+@pytest.mark.parametrize(
+    "report",
+    [
+        "Registration page - not started. Anna will do it instead.",
+        "Registration page: I haven't written the texts, Anna will do them instead",
+        "registration page - piet stuck, anna will finish it instead",
+        "- [ ] Registration page (Piet) - goes to Anna, Piet is away",
+        "Piet has not started the registration page. Anna overtakes it.",
+    ],
+)
+def test_handover_adds_no_task(group, report):
+    save_accepting_all(group, f"Nurse retention SIG\n\n{report}")
 
     assert [owner_of(action) for action in group.actions()[3:]] == ["Anna Tamm"]
 
@@ -199,6 +217,13 @@ def test_doing_it_instead_is_a_handover_and_no_task(group):
             {"Write the brief": "Anna Tamm"},
         ),
         ("Still to arrange:\n- an interpreter (Anna)", {"An interpreter": "Anna Tamm"}),
+        ("Anna:\n- will also choose the music", {"Choose the music": "Anna Tamm"}),
+        ("Anna\nWill it rain?", {}),
+        ("@Anna checks the access.", {"Check the access": "Anna Tamm"}),
+        ("Anna, please can you order a screen?", {"Order a screen": "Anna Tamm"}),
+        ("Anna, you said you'd pick a date.", {"Pick a date": "Anna Tamm"}),
+        ("Anna is in charge to order the sets.", {"Order the sets": "Anna Tamm"}),
+        ("Anna is still talking to two more. Piet is keeping at it.", {}),
         ("NEW\n- Anna: talk to the bank", {"Talk to the bank": "Anna Tamm"}),
         ("We need a flyer -> Anna writes a draft", {"Write a draft": "Anna Tamm"}),
     ],
@@ -218,6 +243,15 @@ def test_decisions_under_a_heading_or_a_second_label(group):
         "It is in English",
         "Entry is free",
     ]
+
+
+def test_report_may_name_an_object_that_follows_a_preposition(database):
+    row = "1 | Apply for the flight permit | Piet | 1 February 2027 | Open"
+    group = after_first_minutes(database, table(row))
+
+    save_accepting_all(group, "Flight permit application submitted on 29 Jan.")
+
+    assert group.statuses() == ["done"]
 
 
 def test_new_task_in_a_status_table_is_added(group):

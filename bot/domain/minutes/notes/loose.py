@@ -10,7 +10,7 @@ from bot.domain.minutes.notes.prose import is_undecided
 from bot.domain.minutes.notes.vocabulary import mentions
 
 _ADVERBS = r"(?:(?:also|now|then|therefore|first|instead|just|all|still|myself) )*"
-_REQUEST = ", (?:(?:could|can) you|please)"
+_REQUEST = ", (?:(?:please )?(?:could|can) you|please)"
 _QUESTION = re.compile(r"^(?:Can|Could) ([A-ZÀ-Þ]\w+) (?:please )?")
 _QUESTION_TO_ALL = re.compile(
     r"(?:Can|Could|Would) (?:(?:each|every) (?:cluster|member|one of you|of you)"
@@ -20,11 +20,12 @@ _PLEASE = re.compile(r"Please,? (?!find|note|see|let me know|be |do not|don.t)(.
 _BE = r"(?:['\u2019][sm]| is| am| are)"
 _WILL = (
     rf"['\u2019]ll|{_BE} {_ADVERBS}going to|{_REQUEST}"
-    r"| said s?he(?:['\u2019]d| would)"
+    r"|(?: said s?he|, you said you)(?:['\u2019]d| would)"
+    rf"| {_ADVERBS}(?:offered|volunteered|is in charge) to"
     rf"| {_ADVERBS}(?:will|must|should|ha(?:s|ve) to|is \w+ed to|undertook to)"
 )
 _TASK = re.compile(
-    r"(?:^|(?<=[:,;>→] )|(?<= so )|(?<= and ))"
+    r"(?:^|(?<=[:,;>→] )|(?<=@)|(?<= so )|(?<= and ))"
     r"(?P<owner>[A-ZÀ-Þ]\w*(?: (?:and )?[A-ZÀ-Þ]\w*)?|\w+)"
     rf"(?:(?P<future>{_WILL})"
     rf"|(?P<noun> [-=]?>| →|{_BE} (?:responsible for|in charge of)| undertook)"
@@ -32,12 +33,15 @@ _TASK = re.compile(
     r"|(?P<label>:| [-\u2013]))?"
     rf" {_ADVERBS}(?=(?P<task>[a-z]\S* .+))"
 )
-_CONTINUOUS = r"^(?!(?:hav|hop|try|leav|wait|work|look|miss|see|think)ing)\w{3,}ing"
+_CONTINUOUS = (
+    r"^(?!(?:hav|hop|try|leav|wait|work|look|miss|see|think|keep)ing)\w{3,}ing"
+)
 _NO_VERB = any_of(rf"""{"|".join(sorted(vocabulary.FILLERS))}, {signals.PAST},
     (?!bring)\w+ing, \w+[^p]ly, {vocabulary.RESERVATION}, {vocabulary.HEDGE}, not, no,
     never, already, as, too, ourselves, should, must, t?here""")
 _NO_UNDERTAKING = (
-    f"^(?:{vocabulary.NOT_A_TASK}|{vocabulary.HEDGE}|say|admit|have {signals.PAST})"
+    f"^(?:{vocabulary.NOT_A_TASK}|{vocabulary.HEDGE}|say|admit|have {signals.PAST}"
+    r"|keep (?:at|\w+ing))"
 )
 _IS_STATEMENT = f"is|are|was|were|ha(?:s|ve|d)|{signals.PAST}"
 # The sentence says who carries on with something, which is no new task.
@@ -58,7 +62,7 @@ _DECIDES = any_of(r"""we(?:.re| are) (?:not )?going (?:to|with|for|ahead),
     (?:this|that) (?:is|was) (?:\w+ )?(?:agreed|decided), also agreed,
     (?<=[,] )agreed(?=\W*$),
     (?:idea|proposal) .* (?:is|was) (?:rejected|turned down),
-    (?:is|are) fixed, fixed(?=:), set at,
+    (?:is|are) fixed, fixed(?=:| at), set at,
     ^(?:the \w+(?: \w+)?|it) will (?:be|have|take place)""")
 
 
@@ -109,7 +113,8 @@ def _task_in(match: re.Match[str], *, is_plural: bool) -> str:
     if match["continuous"]:
         # "Anna's training course had…" is a possessive.
         is_possessive = match["continuous"][1:] == "s" and mentions(_IS_STATEMENT, task)
-        return task if mentions(_CONTINUOUS, task) and not is_possessive else ""
+        is_new = mentions(_CONTINUOUS, task) and " still " not in match[0]
+        return task if is_new and not is_possessive else ""
     if not _is_doing(task):
         return ""
     if match["label"]:

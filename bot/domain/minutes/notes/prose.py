@@ -41,7 +41,7 @@ _IMPERSONAL = (
     rf"|(?:suggested|proposed) .{{1,200}}? and {vocabulary.GROUP} agreed(?=\.?$)"
     r"|(?:^|so )we(?:'ll| will)? go (?:for|with)"
     r"|^also agreed(?= that| to)"
-    rf"|^(?:agreed|decided)(?= (?:that|we) (?!.*\b{vocabulary.OPINION}\b))"
+    rf"|^(?:so )?(?:agreed|decided)(?= (?:that|we) (?!.*\b{vocabulary.OPINION}\b))"
     r"|(?<=\w - )(?:approved|agreed)(?=\.?$))\b"
 )
 _AGREED_OPINION = rf" (?:that )?(?:this|it) (?:(?:is|would be) )?{vocabulary.OPINION}\b"

@@ -6,9 +6,9 @@ from dataclasses import replace
 
 from bot.domain.group.owners import means_everyone
 from bot.domain.minutes.notes.lines import NotesLine
-from bot.domain.minutes.notes.people import NameRecogniser, starts_with_verb
+from bot.domain.minutes.notes.people import NameRecogniser
 
-_WILL = re.compile(r"(?i)(?:s?he )?will (?:also )?(.+)")
+_WILL = re.compile(r"(?:(?:[Ss]he|[Hh]e) w|[Ww])ill (?:also )?([a-z][^?]+)")
 
 
 def with_speakers(
@@ -27,8 +27,7 @@ def with_speakers(
         ):
             speaker = ""
         task = _WILL.fullmatch(line.text) if speaker else None
-        # Will may also be a member.
-        if task and starts_with_verb(task[1]):
+        if task:
             yield replace(line, text=f"{speaker} will {task[1]}")
         else:
             yield line

@@ -9,7 +9,8 @@ from bot.domain.minutes.notes.vocabulary import mentions
 PAST = any_of(rf"""(?!\w*[^r]eed\b){vocabulary.PARTICIPLE}, did, got, gave, given, went,
     gone, came, met, spoke, spoken, held, won, built, took, taken, ran, drew, drawn,
     brought, told, began, begun, saw, shown, sold, chose, kept, left, lost, said,
-    had(?= an? | the ), (?:ha[sd]|have|is|are|was|were) (?:\w+ )?(?:put|set|run|had)""")
+    had(?= an? | the | h(?:er|is) | my ),
+    (?:ha[sd]|have|is|are|was|were) (?:\w+ )?(?:put|set|run|had)""")
 _THINKS = any_of("""think, feel, believe, know, see, doubt, fear, hope, expect, like,
     love, prefer, want, need, reckon, guess, suppose, assume, wonder, understand,
     remember, suspect, consider, agree, disagree, hear""")
@@ -29,7 +30,9 @@ NO_WORK = any_of(rf"""am, is, are, was, were, be, ha(?:s|ve|d), do(?:es)? not, \
     (?:open|close|begin|start|end|finish)s? (?:with|at|the meeting|the call)""")
 CALLED_OFF = any_of(rf"""{vocabulary.CANCELLED}, scrapp?(?:ed)?, shelved, called off,
     stopped(?! \w), stopped for good, binn(?:ed|ing), killed,
-    forget (?:about )?it, not (?:\w+ ){{0,2}}pursu\w+,
+    (?<!not )(?<!t )forget (?:about )?(?:it|the), no longer going,
+    we (?:will not|won.t|do not|don.t) (?:do|buy),
+    not (?:\w+ ){{0,2}}pursu\w+,
     we (?:\w+ ){{0,3}}(?:drop|cancel|stop|strike|skip|abandon|forget),
     we let (?:\w+ )?(?:go|fall), falls? away, (?:give|gave|given|giving) (?:\w+ )?up,
     no (?:need|point|sense), (?:not|\w+n.t) (?:\w+ ){{1,4}}any ?(?:more|further),
@@ -37,14 +40,15 @@ CALLED_OFF = any_of(rf"""{vocabulary.CANCELLED}, scrapp?(?:ed)?, shelved, called
     (?:not|\w+n.t) go(?:ing)? (?:ahead|forward)""")
 HANDOVER = any_of(r"""(?:tak\w+|took|hand\w*) (?:\w+ ){0,3}?over, reassigned,
     will (?:\w+ ){2,6}instead of (?!an? |the )\w+,
+    overtakes?, off (?:my|his|her) hands, do them instead,
     instead of (?:me|him|her), continues? with (?:it|this), pick\w* (?:it|this) up,
     (?:do|finish|complete|handle|take|see)(?:e?s)? (?:it|this|that)(?! is| was| as),
     taking (?:it|this), mov\w+ (?:it |this )?from,
     (?:pass\w*|gives?|goes|hands?) (?:it |this |from \w+ )(?:on |over )?to,
-    (?:passes|^goes|handed) to""")
+    (?:passes|(?:^|(?<=- ))goes|handed) to""")
 CHANGE = any_of(rf"""{HANDOVER}, postpon\w+, delayed, pushed, slipped, extended, moved,
     held over, new (?:date|deadline|time), needs? (?:until|till), more time,
-    try again""")
+    try(?:ing)? again""")
 DAY = rf"\d\d?(?:th|[./] ?\d+|(?: of)? (?:{'|'.join(month_abbr[1:]).lower()})\w*)"
 _IN_DOUBT = (
     rf"{vocabulary.RESERVATION}|{vocabulary.HEDGE}|not|\w+n['\u2019]t"

@@ -41,7 +41,8 @@ _MAY_CLOSE = (
     r"(?! \w{3,}s (?:should|must|will|are)\b)"  # "Completed forms should ..."
 )
 _PLAIN = (
-    rf"\W*(?:{LEAD}(?:{STATE}))?\W*(?:(?:by |for )?(?:all|everyone)(?: \w+)?\W*)?"
+    rf"\W*(?:{LEAD}(?:{STATE}))?\W*"
+    r"(?:(?:by |for )?(?:all|everyone)(?: (?!\w+ed\b)\w+)?\W*)?"
     r"(?:(?:on )?(?:\d\d? [a-z]{3,9}(?: \d{4})?|\d+[-./]\d+[-./]\d+)\W*)?"
 )
 _CLAUSE_END = (

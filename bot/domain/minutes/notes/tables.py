@@ -8,14 +8,14 @@ from itertools import filterfalse
 
 from bot.domain.actions.numbers import format_numbers, listed_numbers
 from bot.domain.common.folding import fold_aligned
-from bot.domain.minutes.notes import vocabulary
+from bot.domain.minutes.notes import signals, vocabulary
 from bot.domain.minutes.notes.actions import ActionReader, as_sentence, is_done
 from bot.domain.minutes.notes.assignments import assigned_actions, owners_in
 from bot.domain.minutes.notes.models import ProposedAction, ProposedDecision
 from bot.domain.minutes.notes.people import starts_with_verb
 from bot.domain.minutes.notes.sections import NotesSection
 from bot.domain.minutes.notes.statuses import status_of, with_status
-from bot.domain.minutes.notes.vocabulary import pattern
+from bot.domain.minutes.notes.vocabulary import mentions, pattern
 
 _COLUMNS = {
     "raised": rf"(?:{vocabulary.DATE} |when )?{vocabulary.RAISED}",
@@ -96,6 +96,8 @@ def row_items(
     ):
         # British minutes have a column "Action" with the owner's initials.
         actions = assigned_actions(longest, names, reader) if longest else actions
+    if "owner" in row and "status" not in row and _is_status(cells[-1], others, text):
+        row["status"] = cells[-1]
     is_closed = is_done(row.get("status", "")) or _is_closed(row.get("closed", ""))
     # A column "Action" on its own may also report what has happened.
     is_assigned = is_listed or bool(row.keys() & {"owner", "due"})
@@ -113,6 +115,12 @@ def row_items(
             due_text=row.get("due") or action.due_text,
             remark=row.get("status") or action.remark,
         )
+
+
+def _is_status(cell: str, others: Sequence[str], task: str) -> bool:
+    """Whether a cell under a header such as "Comment" begins with how a task stands."""
+    is_progress = mentions(rf"^(?:\w+ )?(?:{signals.PAST}|{signals.CHANGE})", cell)
+    return cell in others and cell != task and bool(is_progress or status_of(cell))
 
 
 def _row_number(cells: Sequence[str], columns: Mapping[str, int]) -> str:

@@ -292,7 +292,8 @@ NOTHING = _any("""none(?: .*)?, n/?a, nil, tb[acd], nothing(?: .*)?, nobody, auc
 # Between an owner and the task. After the first kind the task reads well on its own.
 WILL = _any("""to, will(?: also)?, shall, should, must, needs? to, is to, are to,
     please, is going to, (?:has |have )?(?:agreed|offered|volunteered|promised) to,
-    agrees? to, (?:was|were|is|are) asked to, va, vont, doit, doivent, devra""")
+    undertook to, agrees? to, (?:was|were|is|are) asked to,
+    va, vont, doit, doivent, devra""")
 WILL_IN_SENTENCE = _any(r"""can, could, would, se charge, s'occupe, \w\w+[ei]r(?:a|ont),
     wird, werden, soll, sollen, kummert, ubernimmt, zal, zullen, gaat, gaan, om,
     se encargan?, \w\w\w+[aei]ran?""")

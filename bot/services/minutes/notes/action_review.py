@@ -19,7 +19,7 @@ from bot.domain.minutes.imports import NotesItemKind
 from bot.domain.minutes.notes.duplicates import keywords
 from bot.domain.minutes.notes.prose import reports_ongoing_work
 from bot.domain.minutes.notes.vocabulary import mentions
-from bot.domain.minutes.reports import Report, find_reports, is_report
+from bot.domain.minutes.reports import Report, continues_task, find_reports, is_report
 from bot.domain.minutes.shares import split_by_cluster
 from bot.services.group import owners
 from bot.services.group.owners import SlackNames
@@ -31,7 +31,6 @@ from storage.actions import records as action_rows
 # More would not fit in a message once all are ticked.
 _MAX_TO_REVIEW = 15
 _SHARE_OF_WORDS = 0.3
-_STANDS_IN = "do it instead"
 _DROPPED = {Progress.DROPPED, Progress.PROBABLY_DROPPED}
 
 
@@ -211,13 +210,12 @@ def _unless_reported(
     is_change = any(numbers in changed for numbers in own)
     if item.is_decision:
         return _unticked(item) if is_change and not item.selected else item
-    is_stand_in = mentions(_STANDS_IN, item.text) and not item.numbers
-    if is_stand_in and any(mentions(_STANDS_IN, each.text) for each in reports):
-        return None
     if _is_mention(item) and (is_change or (own and item.has_free_status)):
         return None
     is_stated = item.numbers or item.row or item.is_cancelled
-    is_handover = mentions("^take over", item.text)
+    is_handover = mentions(
+        "^tak(?:e|ing) .*\\b(?:over|off)", item.text
+    ) or continues_task(item)
     if is_stated or not (is_change or (own and (is_handover or is_report(item)))):
         return item
     if (is_handover and is_change) or item.has_free_status:
