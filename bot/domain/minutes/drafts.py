@@ -166,7 +166,8 @@ class NotesItem:
     @property
     def has_free_status(self) -> bool:
         """Whether it is an unnumbered row with a status such as "Sent on 3 May"."""
-        return self.row == "" and self.is_unread and not self.closed_for
+        is_free = self.is_unread and not (self.closed_for or self.entry)
+        return self.row == "" and bool(self.remark) and is_free
 
     @property
     def is_declined(self) -> bool:

@@ -119,7 +119,8 @@ def _statement(
     item: NotesItem, number: int | None, owners: tuple[str, ...], history: History
 ) -> Statement:
     default = _defaults(number, history)
-    text = "" if _is_short_name(item, default) else item.text
+    is_earlier = default.meeting is None or default.meeting != history.blank.meeting
+    text = "" if is_earlier and _is_short_name(item, default) else item.text
     values = {"text": text, "owners": owners, "due": item.due}
     fields = tuple(name for name in ITEM_FIELDS if values[name])
     owners = owners or owners_of(default)
@@ -160,7 +161,7 @@ def _statement(
 
 
 def _is_short_name(item: NotesItem, action: ActionItem) -> bool:
-    """Whether a report only names an earlier action in fewer words than its title."""
+    """Whether a report only names an action in fewer words than its title."""
     is_report = item.is_done or item.is_open or item.is_earlier or item.remark
     is_as_read = "text" not in (*item.edited, *item.corrected)
     if not (is_report and is_as_read) or item.row or item.entry:

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
-from itertools import chain, filterfalse, islice, pairwise, takewhile
+from itertools import chain, filterfalse, pairwise, takewhile
 
 from bot.domain.minutes.completion import is_unfinished, states_progress
 from bot.domain.minutes.notes import tables, vocabulary
@@ -21,6 +21,7 @@ _STATUS = (
 _CLOSED = f"{vocabulary.DONE}|{vocabulary.CANCELLED}"
 _NEXT_ENTRY = re.compile(r"[,;] (?![^()]*\))")
 _ROW_NUMBER = re.compile(r"[\d.]+")
+_MAX_POINTS = 20
 
 
 def report_lines(text: str, names_action: Callable[[str], bool]) -> Iterator[str]:
@@ -63,7 +64,7 @@ def _with_details(
     while at < len(lines):
         line = lines[at]
         at += 1
-        details = _children(line, islice(lines, at, None))
+        details = _children(line, lines[at : at + _MAX_POINTS])
         is_name = details and (line.is_short or not states_progress(line.text))
         if is_name and names_action(line.text):
             at += len(details)

@@ -15,6 +15,7 @@ ROWS = (
     "4 | Make the registration page | Piet | 1 February 2027 | Open",
 )
 TITLES = [row.split(" | ")[1] for row in ROWS]
+FLYERS = ((1, "French"), (2, "German"))
 SHORT_ROWS = (
     "Table of contents | Piet | sent round on 2 Feb\n"
     "Irish tenders | Anna | 3 of 5, moved to 1 March\n"
@@ -263,3 +264,33 @@ def test_new_task_in_a_status_table_is_added(group):
     )
 
     assert group.statuses() == ["open"] * 6
+
+
+def test_numbered_row_is_no_report_on_a_similar_action(database):
+    rows = [
+        f"{n} | Print the {name} flyer | Piet | 1 February 2027" for n, name in FLYERS
+    ]
+    group = after_first_minutes(database, table(*(f"{row} | Open" for row in rows)))
+
+    draft = group.preview(2, table(f"{rows[0]} | Done")).draft
+
+    assert not any(item.report for item in draft.to_review)
+
+
+def test_meeting_may_shorten_its_own_action(group):
+    text = "Action | Who | Status\nOrder the {}badges | Piet | Open"
+    group.save(2, text.format("blue visitor "))
+
+    group.save(2, text.format("visitor "))
+
+    assert [action.title for action in group.actions()[4:]] == [
+        "Order the visitor badges"
+    ]
+
+
+def test_row_with_an_unreadable_date_stays_a_new_task(group):
+    text = "What | Who | Due\nRegistration page texts | Anna | 31.02."
+
+    items = group.preview(2, text).draft.items
+
+    assert [(item.is_unread, item.has_free_status) for item in items] == [(True, False)]
