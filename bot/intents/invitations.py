@@ -24,13 +24,15 @@ _NO_NEW_MEMBER = re.compile(
 _AROUND_NAME = re.compile(
     r"(?i)\b(?:please|can|could|add|invite|register|new|member|slack|e-?mail|I|we|let"
     r"|our|the|this|s?he|her|his|hi|hello|thanks|sig|dr|mrs?|ms|prof)\b"
-    r"|\b(?:from|of|at|for)(?-i:(?: [A-Z][\w-]*)+)"
+    r"|\b(?:from|of|at|for)(?: the)?(?-i:(?: [A-Z][\w-]*)+)"
 )
 _CAPITALISED = r"[^\W\d_a-z][\w'-]+"
 _NAME = re.compile(
     rf"\b{_CAPITALISED}(?: (?:(?:v[ao]n|de[lnr]?|d[ai]|la) )*{_CAPITALISED}){{,3}}"
 )
-_CLUSTER = re.compile(rf"\b(?:from|(?<=@ )of) (?!Slack\b)({_NAME.pattern})")
+_CLUSTER = re.compile(
+    rf"\b(?:from|(?<=@ )of) (?:the )?(?!Slack\b|SIG\b)({_NAME.pattern})"
+)
 
 
 def recognise_member_by_email(

@@ -109,6 +109,14 @@ def test_new_schedule_is_filled_in(chair, typed, starts):
     assert [str(start)[5:16] for start in stored][:2] == starts
 
 
+def test_old_day_in_a_new_schedule_needs_no_remark(chair):
+    schedule_series(chair)
+
+    chair.say("From now on we meet on Thursdays instead of Tuesdays").press("Yes")
+
+    assert "instead" not in chair.last.reply
+
+
 def test_part_of_a_new_schedule_that_is_not_used_is_quoted(chair):
     schedule_series(chair)
 

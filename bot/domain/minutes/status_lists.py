@@ -6,7 +6,7 @@ from dataclasses import replace
 from itertools import chain, filterfalse, pairwise, takewhile
 
 from bot.domain.minutes.completion import is_unfinished, states_progress
-from bot.domain.minutes.notes import tables, vocabulary
+from bot.domain.minutes.notes import signals, tables, vocabulary
 from bot.domain.minutes.notes.lines import NotesLine, read_row
 from bot.domain.minutes.notes.people import starts_with_verb
 from bot.domain.minutes.notes.prose import MAX_PARAGRAPH, split_statements
@@ -15,7 +15,7 @@ from bot.domain.minutes.notes.statuses import STATE
 from bot.domain.minutes.notes.vocabulary import mentions
 
 _STATUS = (
-    rf"(?!new)(?:still |already )?(?:{STATE}|stopped|late|delayed)"
+    rf"(?!new)(?:still |already )?(?:{STATE}|{signals.CALLED_OFF}|late|delayed)"
     r"(?: actions| tasks)?(?: since(?: \w+){1,4}| so far| this month)?"
 )
 _CLOSED = f"{vocabulary.DONE}|{vocabulary.CANCELLED}"
@@ -103,7 +103,13 @@ def _ends_list(line: NotesLine, previous: NotesLine) -> bool:
 def _with_status(entry: str, status: str) -> str:
     """Add its list's status to an entry's subject, unless the entry states its own."""
     subject, *rest = split_statements(entry)
-    if states_progress(subject):
+    if mentions(signals.CALLED_OFF, status):
+        has_own_status = mentions(vocabulary.DONE, subject)
+    elif mentions(vocabulary.DONE, status) and not is_unfinished(status):
+        has_own_status = is_unfinished(subject) or mentions(signals.CALLED_OFF, subject)
+    else:
+        has_own_status = states_progress(subject)
+    if has_own_status:
         return entry
     return " ".join([f"{subject.rstrip('.')}: {status}.", *rest]).removesuffix(".")
 

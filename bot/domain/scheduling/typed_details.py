@@ -162,7 +162,7 @@ def _read_new_schedule(
     text: str, current: FormValues, today: date
 ) -> tuple[FormValues, str]:
     """Read "on the third Thursday at 14:00"."""
-    reader = _Reader(text, today)
+    reader = _Reader(text.partition(" instead of ")[0], today)
     reader.take_title_and_link()
     clock = reader.take_time()
     is_weekly = current["repeats"] == Repeats.WEEKS

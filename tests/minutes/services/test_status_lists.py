@@ -84,6 +84,11 @@ LAYOUTS = {
         "## Done\n\n- Table of contents\n\n- Registration page\n\n"
         "## Ongoing\n\n- Irish tenders, 1 March\n\n## Dropped\n\n- Zoom licence"
     ),
+    "other headings": (
+        "Finished\n- Table of contents sent out (Piet)\n- Registration page (Piet)\n\n"
+        "Running late\n- Irish tenders (Anna)\n    - moved to 1 March\n\n"
+        "Not doing any more\n- Zoom licence, the others are not interested"
+    ),
     "labels": (
         "Done: table of contents (Piet, thanks), registration page (Piet)\n"
         "Open: Irish tenders (Anna), now 1 March\nDropped: Zoom licence"
@@ -220,6 +225,17 @@ def test_handover_adds_no_task(group, report):
         ("Still to arrange:\n- an interpreter (Anna)", {"An interpreter": "Anna Tamm"}),
         ("Anna:\n- will also choose the music", {"Choose the music": "Anna Tamm"}),
         ("Anna\nWill it rain?", {}),
+        ("Anna: first time with us.", {}),
+        (
+            "Anna: all went well. Next she will make slides by 7 May.",
+            {"Make slides": "Anna Tamm"},
+        ),
+        ("Anna: met Dr Meyer. She will write a foreword.", {"Write a foreword": None}),
+        (
+            "New\n- Anna\n    - analyse the answers\n- Piet\n    - find a speaker",
+            {"Analyse the answers": "Anna Tamm", "Find a speaker": "Piet Sousa"},
+        ),
+        ("New\n- The ministry has a website", {}),
         ("@Anna checks the access.", {"Check the access": "Anna Tamm"}),
         ("Anna, please can you order a screen?", {"Order a screen": "Anna Tamm"}),
         ("Anna, you said you'd pick a date.", {"Pick a date": "Anna Tamm"}),
@@ -253,6 +269,21 @@ def test_report_may_name_an_object_that_follows_a_preposition(database):
     save_accepting_all(group, "Flight permit application submitted on 29 Jan.")
 
     assert group.statuses() == ["done"]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Piet: the registration page is ready. Next he will test it by 30 April.",
+        "Registration page | Piet | Done\n\nTo do\nPiet: test the registration page",
+    ],
+)
+def test_follow_up_to_a_finished_action_is_a_new_task(group, text):
+    save_accepting_all(group, text)
+    group.save(2, f"Present: Anna, Piet\n\n{text}\n\nIt rained.")
+
+    assert group.statuses() == ["open", "open", "open", "done", "open"]
+    assert owner_of(group.actions()[4]) == "Piet Sousa"
 
 
 def test_new_task_in_a_status_table_is_added(group):

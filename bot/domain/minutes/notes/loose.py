@@ -38,7 +38,7 @@ _CONTINUOUS = (
 )
 _NO_VERB = any_of(rf"""{"|".join(sorted(vocabulary.FILLERS))}, {signals.PAST},
     (?!bring)\w+ing, \w+[^p]ly, {vocabulary.RESERVATION}, {vocabulary.HEDGE}, not, no,
-    never, already, as, too, ourselves, should, must, t?here""")
+    never, already, time, as, too, ourselves, should, must, t?here""")
 _NO_UNDERTAKING = (
     f"^(?:{vocabulary.NOT_A_TASK}|{vocabulary.HEDGE}|say|admit|have {signals.PAST}"
     r"|keep (?:at|\w+ing))"

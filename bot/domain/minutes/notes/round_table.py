@@ -1,4 +1,4 @@
-"""Supply the subject that notes leave out under each member's name."""
+"""Supply the subject that notes leave out after each member's name."""
 
 import re
 from collections.abc import Iterable, Iterator
@@ -9,6 +9,9 @@ from bot.domain.minutes.notes.lines import NotesLine
 from bot.domain.minutes.notes.people import NameRecogniser
 
 _WILL = re.compile(r"(?:(?:[Ss]he|[Hh]e) w|[Ww])ill (?:also )?([a-z][^?]+)")
+_LABEL = re.compile(r"([^:]{1,40}?)(?::| [-\u2013]) ")
+_NEXT_TASK = re.compile(r"(?<=\. )(?:He|She|(?:Next|Now|Then),? s?he)(?= will )")
+_OTHER_NAME = re.compile(r"[a-z,] [A-ZÀ-Þ][a-z]")
 
 
 def with_speakers(
@@ -17,17 +20,30 @@ def with_speakers(
     """Rewrite "Will ask the bank", under the heading "Anna", as "Anna will ask…"."""
     speaker = ""
     for line in lines:
-        heading = line.text.removesuffix(":")
-        if people.are_members(heading) and not means_everyone(heading):
-            speaker = " and ".join(people.names(heading))
-        elif (
-            line.follows_blank
-            or line.is_title
-            or (line.is_short and not line.is_bullet)
-        ):
+        is_heading = line.is_title or (line.is_short and not line.is_bullet)
+        if named := _members_in(line.text.removesuffix(":"), people):
+            speaker = named
+        elif line.follows_blank or is_heading:
             speaker = ""
-        task = _WILL.fullmatch(line.text) if speaker else None
-        if task:
+        if speaker and (task := _WILL.fullmatch(line.text)):
             yield replace(line, text=f"{speaker} will {task[1]}")
         else:
-            yield line
+            yield replace(line, text=_without_pronoun(line.text, people))
+
+
+def _without_pronoun(text: str, people: NameRecogniser) -> str:
+    """Name the owner in "Anna: it is ready. She will test it", if no one else is."""
+    label = _LABEL.match(text)
+    pronoun = _NEXT_TASK.search(text) if label else None
+    if not (label and pronoun) or _OTHER_NAME.search(
+        text, label.end(), pronoun.start()
+    ):
+        return text
+    speaker = _members_in(label[1], people) or pronoun[0]
+    return text[: pronoun.start()] + speaker + text[pronoun.end() :]
+
+
+def _members_in(text: str, people: NameRecogniser) -> str:
+    """Return the members that a heading or label consists of, if it does."""
+    is_named = people.are_members(text) and not means_everyone(text)
+    return " and ".join(people.names(text)) if is_named else ""

@@ -335,7 +335,8 @@ def _section_started_by(line: NotesLine) -> NotesSection | None:
     if sum(map(bool, line.cells)) > 1 or line.checked is False:
         return None
     if status_of(line.text) and not line.level:  # "Action completed"
-        return None
+        is_heading = line.follows_blank and mentions("^new(?=:?$)", line.text)
+        return NotesSection.LIKELY_ACTIONS if is_heading else None
     section = section_of(line.text)
     if section is None and line.is_title and mentions(r"^task \d+\.\d+", line.text):
         return NotesSection.OTHER  # "Task 2.1: Develop the survey"

@@ -32,6 +32,7 @@ from storage.actions import records as action_rows
 _MAX_TO_REVIEW = 15
 _SHARE_OF_WORDS = 0.3
 _TAKES_OVER = r"^tak(?:e|ing) (?:.* )?(?:over|off)"
+_FINISHED = {Progress.DONE, Progress.PROBABLY_DONE}
 _DROPPED = {Progress.DROPPED, Progress.PROBABLY_DROPPED}
 
 
@@ -57,6 +58,8 @@ def with_reports(
         for report in find_reports(text, actions, draft.items, key_of)
         for part in split_by_cluster(report, history, key_of)
     ]
+    follow_ups = (_as_follow_up(item, reports) for item in draft.items)
+    draft = replace(draft, items=tuple(follow_ups))
     closing = [each for each in reports if not _has_own_item(each.action, draft)]
     asked = _changes(work, draft, reports, key_of)
     cancelled = _cancellations(work, draft, closing)
@@ -201,6 +204,20 @@ def _changes(
     hinted = (with_hints(item, history, key_of) for item in own.items)
     asked = (questions.with_questions(item, {}) for item in hinted)
     return [item for item in asked if item.is_asked]
+
+
+def _as_follow_up(item: NotesItem, reports: Sequence[Report]) -> NotesItem:
+    """Don't ask whether a new task is an action that the notes report as finished."""
+    if item.is_done or any(item in each.items for each in reports):
+        return item
+    finished = {
+        number
+        for each in reports
+        if each.progress in _FINISHED
+        for number in each.action.numbers
+    }
+    choices = {n: values for n, values in item.choices.items() if n not in finished}
+    return replace(item, choices=choices)
 
 
 def _unless_reported(
