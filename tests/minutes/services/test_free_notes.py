@@ -28,7 +28,7 @@ LIMITS = {
     "tuning": {
         "whole meeting": 76,
         "done": 33,
-        "task": 30,
+        "task": 29,
         "extra": 28,
         "decision": 23,
         "dropped": 11,
