@@ -85,10 +85,7 @@ def row_items(
         if "owner" in row and due and due > reader.held_on:
             is_plan |= starts_with_verb(longest)
         text = longest if is_listed or is_plan else ""
-    actions = reader.read_all(text, owners) if text else []
-    others_named = (name for each in actions[1:] for name in each.owners)
-    if owners and not all(map(reader.people.is_known, others_named)):
-        actions = [reader.read(text, owners)]  # "Invite Prof. Lind to speak"
+    actions = _cell_actions(text, owners, reader)
     if (
         "action" in row
         and "owner" not in row
@@ -115,6 +112,17 @@ def row_items(
             due_text=row.get("due") or action.due_text,
             remark=row.get("status") or action.remark,
         )
+
+
+def _cell_actions(
+    text: str, owners: tuple[str, ...], reader: ActionReader
+) -> list[ProposedAction]:
+    """Return the actions in a cell; a stranger named in it doesn't start another."""
+    actions = reader.read_all(text, owners) if text else []
+    others_named = (name for each in actions[1:] for name in each.owners)
+    if owners and not all(map(reader.people.is_known, others_named)):
+        return [reader.read(text, owners)]  # "Invite Prof. Lind to speak"
+    return actions
 
 
 def _is_status(cell: str, others: Sequence[str], task: str) -> bool:
