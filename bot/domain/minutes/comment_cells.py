@@ -2,7 +2,7 @@
 
 import re
 from calendar import month_name
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from dataclasses import replace
 from datetime import date, timedelta
 
@@ -36,11 +36,8 @@ def with_hints(
     """Note what a comment says that differs from the row; ``key_of`` finds a member."""
     if not (item.comment and item.numbers) or item.is_done:
         return item
-    text = item.comment if item.entry else _NO_DEADLINE.sub("", item.comment)
-    text = _SPACED_DATE.sub(r"\1\2", text)
-    words = [word.rstrip(".") for word in _WORD.findall(text)[:_MAX_WORDS]]
     is_past = _DONE_ON.fullmatch(item.comment) and not mentions(CHANGE, item.comment)
-    due = None if is_past else _latest_day(words, history.blank.at.date())
+    due = None if is_past else max(coming_days(item, history), default=None)
     known = set(item.outcome.owners)
     known |= {history.cluster_of.get(key, "") for key in known}
     # Beside an action for all clusters, a name says who has finished.
@@ -70,17 +67,24 @@ def _possible_owners(item: NotesItem) -> list[str]:
     ][:_MAX_WORDS]
 
 
-def _latest_day(words: list[str], held_on: date) -> date | None:
-    """Return the last day in the coming months that the words name."""
-    days = []
+def coming_days(item: NotesItem, history: History) -> Iterator[date]:
+    """Yield the days in the coming months that an item's comment names."""
+    text = item.comment if item.entry else _NO_DEADLINE.sub("", item.comment)
+    text = _SPACED_DATE.sub(r"\1\2", text)
+    words = [word.rstrip(".") for word in _WORD.findall(text)[:_MAX_WORDS]]
+    held_on = history.blank.at.date()
+    days = _days_in(words, held_on)
+    return (day for day in days if held_on < day < held_on + _AHEAD)
+
+
+def _days_in(words: list[str], held_on: date) -> Iterator[date]:
     start = 0
     while start < len(words):
         longest = _MAX_DATE_WORDS if _STARTS_DATE.match(words[start]) else 0
         for end in range(min(start + longest, len(words)), start, -1):
             phrase = " ".join(words[start:end])
             if not phrase.isdigit() and (day := read_due(phrase, held_on)):
-                days.append(day)
+                yield day
                 start = end - 1
                 break
         start += 1
-    return max((day for day in days if held_on < day < held_on + _AHEAD), default=None)

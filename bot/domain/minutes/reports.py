@@ -75,12 +75,16 @@ _CONTINUATION = re.compile(
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Report:
-    """What notes say about an action, and the ``items`` that were read from that."""
+    """What notes say about an action, and the ``items`` that were read from that.
+
+    Unless it ``is_convincing``, the text may be about something else.
+    """
 
     action: NotesItem
     text: str
     progress: Progress
     items: tuple[NotesItem, ...]
+    is_convincing: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False)
@@ -141,10 +145,16 @@ def find_reports(
         # A report on a task for all clusters may be about only one of them.
         is_shared = action.is_copy and progress not in _FOR_ALL
         is_guess = progress in _PROBABLE or only_looks_ahead(words)
-        is_weak = is_guess and _evidence(action, own) < _CONVINCING
-        if is_shared or is_weak or starts.count(first) > 1:
+        is_convincing = _evidence(action, own) >= _CONVINCING
+        if is_shared or (is_guess and not is_convincing) or starts.count(first) > 1:
             progress = Progress.UNCLEAR
-        yield Report(action=action, text=words, progress=progress, items=read)
+        yield Report(
+            action=action,
+            text=words,
+            progress=progress,
+            items=read,
+            is_convincing=is_convincing,
+        )
 
 
 def _names_any(actions: Sequence[NotesItem], heading: str) -> bool:

@@ -103,13 +103,13 @@ def test_report_under_any_heading_starts_unticked_and_stays_so(group):
     assert [action.title[:6] for action in actions[len(ROWS) :]] == ["Test t", "Poster"]
 
 
-def test_handover_in_other_words_is_a_question(group):
+def test_handover_is_read_in_other_words(group):
     for line in (
         "Tenders: I did not manage. Piet knows them so he will do it instead of me.",
         "tenders: one is still open. Anna is on leave so Piet continues with this.",
     ):
         (item,) = group.preview(2, REVIEW + line).draft.items
-        assert item.hinted.owners == ("T0PLAYGROUND.UOTHER",), line
+        assert item.owners == ("T0PLAYGROUND.UOTHER",), line
 
 
 def test_deadline_of_a_new_task_is_not_offered_for_an_old_action(group):
@@ -279,9 +279,9 @@ def test_date_and_owner_of_unfinished_work_are_offered_in_any_words(group):
     }
     for text, expected in cases.items():
         changes = [
-            (item.hinted.due, len(item.hinted.owners))
+            (item.hinted.due or item.due, len(item.hinted.owners or item.owners))
             for item in group.preview(2, text).draft.items
-            if item.is_unanswered_change
+            if item.comment
         ]
         assert changes == ([expected] if expected else []), text
 
@@ -658,8 +658,9 @@ def test_handover_is_no_new_task(group):
         "Piet will collect the tenders instead of Anna, by 15 March.",
         "Next steps\n- Piet to take over the tenders from Anna",
     ):
-        (item,) = group.preview(2, text).draft.overlooked.values()
-        assert item.hinted.owners == ("T0PLAYGROUND.UOTHER",), text
+        items = group.preview(2, text).draft.items
+        (item,) = (each for each in items if each.selected or each.is_untouched)
+        assert (item.numbers, item.owners) == ((2,), ("T0PLAYGROUND.UOTHER",)), text
     for weather in ("rained", "snowed"):
         accepted(group, f"{text}\n\nIt {weather}.")
     assert len(group.actions()) == len(ROWS)

@@ -633,8 +633,8 @@ def test_handover_from_one_owner_keeps_the_other(group, ending, owners):
 
     preview = group.preview(3, f"{NOTES}Piet takes over the speaker briefing{ending}.")
 
-    hinted = preview.draft.items[0].hinted.owners
-    assert (hinted[0], len(hinted)) == (PIET, owners)
+    new = preview.draft.items[0].owners
+    assert (new[0], len(new)) == (PIET, owners)
 
 
 def test_work_reported_under_actions_is_done_without_a_question(group):
@@ -649,7 +649,7 @@ def test_work_reported_under_actions_is_done_without_a_question(group):
 
 
 def test_open_question_about_a_handover_can_be_answered_after_saving(group):
-    text = f"{NOTES}Piet takes over the room, new deadline 4 June."
+    text = f"{NOTES}Piet takes over the room, hopefully by 4 June."
     group.confirm(group.reply(group.preview(2, text), "yes"))
     options = {"names": NAMES, "compose": document.compose}
     revision = group.record(2).revision
@@ -689,7 +689,7 @@ def test_day_of_finished_work_is_no_new_due_date(group):
 def test_new_attempt_by_a_date_is_a_postponement(group):
     text = f"{NOTES}Anna has not yet got the room and will try again by May 12."
 
-    assert "Is this now due on 12 May" in shown(group.preview(2, text))
+    assert group.preview(2, text).draft.items[0].due == date(2027, 5, 12)
 
 
 def test_terse_report_ticks_an_action_with_a_longer_title(group):

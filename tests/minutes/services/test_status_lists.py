@@ -57,7 +57,7 @@ LAYOUTS = {
         "Registration page | Piet | Complete"
     ),
     "by person": (
-        "Who | Last month | Next\nPiet | Table of contents sent | -\n"
+        "Who | Last month | Then\nPiet | Table of contents sent | -\n"
         "Anna | Irish tenders not finished, moved to 1 March | Wait until 1 April\n"
         "Anna | Zoom licence is no longer needed | -\nPiet | Registration page is up"
     ),
@@ -224,6 +224,11 @@ def test_handover_adds_no_task(group, report):
         ),
         ("Still to arrange:\n- an interpreter (Anna)", {"An interpreter": "Anna Tamm"}),
         ("Anna:\n- will also choose the music", {"Choose the music": "Anna Tamm"}),
+        (
+            "Who | Last month | Next\nAnna | On leave | Order lunch\nPiet | Ill | -",
+            {"Order lunch": "Anna Tamm"},
+        ),
+        ("Next meeting | Anna\nOrder of the day | open", {}),
         ("Anna\nWill it rain?", {}),
         ("Anna: first time with us.", {}),
         (

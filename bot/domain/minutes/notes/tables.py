@@ -26,7 +26,7 @@ _COLUMNS = {
     "owner": vocabulary.OWNER,
     "due": vocabulary.DUE,
     "status": vocabulary.STATUS,
-    "action": rf"(?:agreed |next )?{vocabulary.ACTIONS}",
+    "action": rf"(?:(?:agreed |next )?{vocabulary.ACTIONS}|next(?: month)?$)",
     "decision": vocabulary.DECISIONS,
     "task": vocabulary.TASK,
     "date": vocabulary.DATE,

@@ -19,6 +19,7 @@ from bot.domain.minutes.imports import NotesItemKind
 from bot.domain.minutes.notes.duplicates import keywords
 from bot.domain.minutes.notes.prose import reports_ongoing_work
 from bot.domain.minutes.notes.vocabulary import mentions
+from bot.domain.minutes.plain_changes import with_plain_changes
 from bot.domain.minutes.reports import Report, continues_task, find_reports, is_report
 from bot.domain.minutes.shares import split_by_cluster
 from bot.services.group import owners
@@ -61,13 +62,13 @@ def with_reports(
     follow_ups = (_as_follow_up(item, reports) for item in draft.items)
     draft = replace(draft, items=tuple(follow_ups))
     closing = [each for each in reports if not _has_own_item(each.action, draft)]
-    asked = _changes(work, draft, reports, key_of)
+    changes = _changes(work, draft, reports, key_of)
     cancelled = _cancellations(work, draft, closing)
-    changed = {item.numbers for item in (*asked, *cancelled)}
+    changed = {item.numbers for item in (*changes, *cancelled)}
     kept = (_unless_reported(item, reports, changed) for item in draft.items)
     return replace(
         draft,
-        items=(*asked, *filter(None, kept), *cancelled),
+        items=(*changes, *filter(None, kept), *cancelled),
         to_review=_checklist(actions, closing, draft, text),
     )
 
@@ -192,18 +193,23 @@ def _changes(
     reports: Sequence[Report],
     key_of: Callable[[str], str],
 ) -> list[NotesItem]:
-    """Return a question about each report that names another date or owner."""
+    """Return a change, or a question, for each report with another date or owner."""
+    still_open = [each for each in reports if each.progress is Progress.OPEN]
     rows = [
         replace(each.action, comment=each.text, is_done=False, selected=True)
-        for each in reports
-        if each.progress is Progress.OPEN
+        for each in still_open
     ]
     if not rows:
         return []
     own, history = _described(work, draft, rows)
     hinted = (with_hints(item, history, key_of) for item in own.items)
-    asked = (questions.with_questions(item, {}) for item in hinted)
-    return [item for item in asked if item.is_asked]
+    read = (
+        with_plain_changes(item, history) if report.is_convincing else item
+        for item, report in zip(hinted, still_open, strict=True)
+    )
+    own = outcomes.describe(replace(own, items=tuple(read)), history)
+    asked = (questions.with_questions(item, {}) for item in own.items)
+    return [item for item in asked if item.is_asked or item.changed_fields]
 
 
 def _as_follow_up(item: NotesItem, reports: Sequence[Report]) -> NotesItem:

@@ -1,0 +1,69 @@
+"""Tell a settled postponement or handover from one that needs a question."""
+
+import re
+from dataclasses import replace
+from itertools import dropwhile
+
+from bot.domain.minutes.comment_cells import coming_days
+from bot.domain.minutes.completion import results_of, stems
+from bot.domain.minutes.drafts import NotesItem
+from bot.domain.minutes.history import History
+from bot.domain.minutes.imports import ItemValues
+from bot.domain.minutes.notes.phrases import any_of
+from bot.domain.minutes.notes.prose import split_statements
+from bot.domain.minutes.notes.signals import DAY, HANDOVER
+from bot.domain.minutes.notes.vocabulary import HEDGE, mentions
+
+_MOVES = r"(?:mov|push|postpon|extend|prolong|slip|shift)\w*"
+# "Until" alone is not enough: "Anna is on leave until 3 May".
+_BEFORE_DEADLINE = any_of(rf"""by, due, now, becomes, deadline,
+    (?:new|revised) (?:date|term|time),
+    (?:{_MOVES}|held over)(?: \w+){{0,3}} (?:to|until|till|on),
+    (?:needs?|has|(?:give|gave) \w+(?: time)?) (?:until|till),
+    (?:will|ll) \w+ (?:it|them) (?:on|until|till|for),
+    (?:aim|promis|expect)\w*(?: \w+){{0,4}} (?:for|on|at)""")
+_DEADLINE = (
+    rf"{_BEFORE_DEADLINE}[:,]?(?: is| of)?(?: the| next)? "
+    rf"(?:{DAY}|\d\d?(?:st|nd|rd)|\w+ \d\d?|\w+day|end)"
+)
+_UNSETTLED = any_of(rf"""{HEDGE}, if, unless, whether, could(?! not), would, should,
+    may (?!\d)\w+, (?:propos|suggest|wonder|refus|declin|reject|offer)\w*,
+    ask(?:s|ed)?, wants?,
+    (?:not|cannot|never|\w+n.t)(?: be| been)? (?:{_MOVES}|(?:tak|hand|pass)\w+)""")
+_SUBJECT = re.compile(
+    r"(?i)\b(?:the|our|his|her|their) (\w+(?: \w+)??) (?:is|are|was|were|has|have|will)"
+    r" [^,.;]*\d"
+)
+_PART_OF_TASK = "date deadline term rest"
+
+
+def with_plain_changes(item: NotesItem, history: History) -> NotesItem:
+    """Apply the hints from a report such as "Moved to 1 March" or "Jo takes over"."""
+    sentences = split_statements(item.comment)
+    change = " ".join(dropwhile(_states_no_change, sentences))
+    if not change or "?" in change or mentions(_UNSETTLED, change):
+        return item
+    # "The room is booked, but moved to 3 May" may be finished work.
+    if mentions(f"(?:is|are|been) (?:{results_of(item.outcome.text)})", change):
+        return item
+    if item.hinted.due and not _is_deadline(change, item, history):
+        return item
+    return replace(
+        item,
+        owners=item.hinted.owners,
+        due=item.hinted.due,
+        hinted=ItemValues(),
+        report=item.comment,
+    )
+
+
+def _states_no_change(sentence: str) -> bool:
+    return not mentions(f"{_DEADLINE}|{HANDOVER}", sentence)
+
+
+def _is_deadline(change: str, item: NotesItem, history: History) -> bool:
+    """Whether a report's only date is the task's, unlike "The fair moved to 3 May"."""
+    own = stems(f"{item.outcome.text} {_PART_OF_TASK}")
+    is_own = all(stems(subject) & own for subject in _SUBJECT.findall(change))
+    has_one_date = len({*coming_days(item, history)}) == 1
+    return is_own and has_one_date and mentions(_DEADLINE, change)
