@@ -27,6 +27,7 @@ from bot.domain.meetings.decisions import (
     DecisionKind,
     RecordedDecision,
     VoteChoice,
+    is_withdrawn_vote,
     method_label,
     state_label,
     votes_line,
@@ -201,6 +202,8 @@ def decided(view: DecisionView) -> Post:
     head = f"*{decision.ref} {_state(view.recorded)}:*"
     votes = votes_line(decision) or "no votes"
     facts = [f"Written procedure: {votes}.", _quorum(view), *_supersession(view)]
+    if is_withdrawn_vote(decision):
+        facts = ["Voting has stopped, and no votes are counted."]
     return Post.of(
         f"{head} {mrkdwn(truncate(decision.text, _TEXT))}",
         "\n".join(filter(None, facts)),

@@ -457,6 +457,7 @@ def withdraw(work: UserUnitOfWork, *, number: int) -> DecisionView:
         )
         key = key_of(recorded.decision.id, "due")
         outbox.cancel(work.session, key, reason="it was withdrawn")
+        _email_outcome(work, recorded.decision)
     return decision_view(work, recorded)
 
 
@@ -497,7 +498,20 @@ def _close_vote(work: UnitOfWork, view: DecisionView) -> DecisionView:
             store(work, decision_rules.supersede(old))
         else:  # another decision superseded it first, so both stay in force
             decision = replace(decision, supersedes=None)
+    _email_outcome(work, decision)
     return replace(view, recorded=store(work, decision, "closed"))
+
+
+def _email_outcome(work: UnitOfWork, decision: Decision) -> None:
+    """Tell the voters without Slack how a written procedure has ended."""
+    if decision.kind != DecisionKind.WRITTEN:
+        return
+    voters = {person.id for person in work.people_with(Permission.VOTE.roles)}
+    for member in work.email_members():
+        person = member.person
+        if person.id in voters:
+            key = key_of(decision.id, f"outcome:{person.id}")
+            work.notify_user(person, MessageKind.DECISION_DECIDED, decision.id, key=key)
 
 
 def _tell_replaced_voters(

@@ -29,7 +29,6 @@ TO_A_CHANNEL = {
     MessageKind.MEETING_ENDED,
     MessageKind.MEETING_NOTE,
     MessageKind.DECISION_RECORDED,
-    MessageKind.DECISION_DECIDED,
     MessageKind.ACTION_RECORDED,
     MessageKind.MINUTES_CIRCULATED,
     MessageKind.MINUTES_FILE,

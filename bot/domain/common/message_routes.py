@@ -36,6 +36,7 @@ EMAILED = frozenset(
         MessageKind.CORRECTION_DECIDED,
         MessageKind.ROLE_CHANGED,
         MessageKind.VOTE_REPLACED,
+        MessageKind.DECISION_DECIDED,
         MessageKind.MEETING_NUDGE,
         MessageKind.POLL_ZONE,
         MessageKind.RECOMMENDATION_RULED,

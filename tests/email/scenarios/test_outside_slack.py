@@ -12,7 +12,7 @@ from bot.domain.actions.drafts import ActionDraft
 from bot.domain.common.errors import InvalidTransitionError
 from bot.domain.common.outbox import MessageKind
 from bot.domain.decisions import DecisionProposal
-from bot.domain.meetings.decisions import DecisionKind
+from bot.domain.meetings.decisions import DecisionKind, VoteChoice
 from bot.domain.practices import Attribution, ShortFormAnswers
 from bot.domain.practices.images import Picture, image_name
 from bot.domain.recommendations import RecommendationStatus
@@ -610,6 +610,39 @@ def test_practices_accepted_together_are_one_list(subscribed, slack):
     (message,) = told(subscribed, slack, "UGUEST", "accepted")
     for text in (body(mail), message.text):
         assert (text.count("accepted"), text.count("•")) == (1, 3)
+
+
+def test_result_of_a_written_vote_is_emailed_once_to_members(subscribed, clock):
+    invite_guest(subscribed)
+    open_vote(subscribed)
+    run(
+        subscribed,
+        email_member(subscribed),
+        decisions.vote,
+        number=1,
+        choice=VoteChoice.FOR,
+    )
+    before = len(subscribed.mails())
+
+    for _ in range(2):
+        clock.advance(days=9)
+        subscribed.mails()
+
+    (mail,) = (m for m in subscribed.mails()[before:] if "D-1" in m["Subject"])
+    assert "Meet in May" in mail["Subject"]
+    assert "1 in favour" in body(mail)
+
+
+def test_withdrawal_of_a_written_vote_is_emailed_once(subscribed):
+    open_vote(subscribed)
+    before = len(subscribed.mails())
+
+    for _ in range(2):
+        subscribed.do(decisions.withdraw, number=1)
+
+    (mail,) = subscribed.mails()[before:]
+    assert "D-1 withdrawn: Meet in May" in mail["Subject"]
+    assert "Voting has stopped" in body(mail)
 
 
 def test_written_vote_belongs_to_no_meeting(group, clock):

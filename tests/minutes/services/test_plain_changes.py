@@ -73,7 +73,7 @@ def test_change_in_any_plain_words_starts_ticked(group):
         text = f"Piet hasn't made the registration page. {report}"
         item = group.preview(2, text).draft.items[0]
 
-        assert item.selected and not item.is_asked, report
+        assert (item.selected, item.is_asked) == (True, False), report
         assert item.outcome.due == date(2027, 3, 1), report
 
 
