@@ -3,6 +3,7 @@
 Lines are only ever compared word for word, so an edit can't pass to a similar line.
 """
 
+import html
 import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
@@ -10,6 +11,7 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from bot.domain.common.comparing.diff import DiffRange, changed_ranges
+from bot.domain.common.folding import letters_only
 
 _LINE = re.compile(r"(\s*\n|\A)(.*\S)")
 
@@ -36,6 +38,16 @@ def changes_between(before: str, after: str) -> tuple[TextChange, ...]:
     new = _read(after)
     spans = changed_ranges(old.texts, new.texts)
     return tuple(_change(span, old, new) for span in spans)
+
+
+def is_new_text(passage: str, changes: Sequence[TextChange]) -> bool:
+    """Whether a passage is in a changed line, or has one, and wasn't there before."""
+    letters = letters_only(passage)
+    if any(letters in letters_only(html.unescape(each.before)) for each in changes):
+        return False
+    lines = (line for each in changes for line in each.after.split("\n"))
+    added = filter(None, (letters_only(html.unescape(line)) for line in lines))
+    return any(letters in line or line in letters for line in added)
 
 
 def carry_over(

@@ -4,6 +4,7 @@ from datetime import date
 
 import pytest
 
+from bot.domain.minutes.drafts import FIRST_TO_REVIEW
 from bot.services.actions import commands as action_commands
 
 from support.meetings.monthly_minutes import after_first_minutes, owner_of, shown, table
@@ -96,3 +97,69 @@ def test_unsettled_change_or_another_date_is_not_ticked(group):
 
         changes = (item for item in items if item.numbers and item.changed_fields)
         assert not any(item.selected for item in changes), text
+
+
+@pytest.mark.parametrize("name", ["Registration page", "Make the registration page"])
+def test_resent_row_keeps_the_date_in_its_status_not_the_old_one(group, name):
+    text = f"What | Who | Due | Status\n{name} | Piet | 1 Feb | late, moved to 1 March"
+    group.save(2, text)
+    assert page_of(group) == ("Piet Sousa", date(2027, 3, 1), "open")
+
+    group.save(2, f"{text}\n\nIt rained.")
+
+    assert page_of(group) == ("Piet Sousa", date(2027, 3, 1), "open")
+    assert len(group.actions()) == len(ROWS)
+
+
+def test_resent_notes_with_a_corrected_date_change_it(group):
+    group.save(2, MOVED)
+
+    group.save(2, MOVED.replace("1 March", "8 March"))
+
+    assert page_of(group) == ("Piet Sousa", date(2027, 3, 8), "open")
+
+
+def test_resent_notes_apply_the_reports_that_were_added(group):
+    group.save(2, MOVED)
+
+    group.save(2, f"{MOVED} Anna takes it over.\n\nThe room is booked.")
+
+    assert page_of(group) == ("Anna Tamm", date(2027, 3, 1), "open")
+    assert group.statuses() == ["open", "done"]
+
+
+def test_resent_notes_offer_no_report_that_was_turned_down(group):
+    text = f"{MOVED}\n\nThe room is booked."
+    group.save(2, text, {0: False, FIRST_TO_REVIEW: False, FIRST_TO_REVIEW + 1: False})
+
+    draft = group.preview(2, text.replace("The room", "It rained. The room")).draft
+
+    assert (draft.items, draft.to_review) == ((), ())
+
+
+def test_reworded_report_keeps_what_the_chair_entered(group):
+    view = group.edit_item(group.preview(2, MOVED), due="2027-03-15")
+    group.confirm(view, {FIRST_TO_REVIEW + 1: True})
+
+    group.save(2, f"{PRESENT}Registration page: late.\n\nRoom: not sure yet.")
+
+    assert page_of(group) == ("Piet Sousa", date(2027, 3, 15), "open")
+    assert group.statuses() == ["open", "done"]
+
+
+def test_change_is_listed_once_when_the_minutes_are_edited_meanwhile(group):
+    group.save(2, f"{PRESENT}It rained.")
+    view = group.preview(2, f"{MOVED}\n\nIt rained.")
+    group.confirm(group.correct(2, "It rained", "It snowed"))
+
+    items = group.refresh(view).draft.items
+
+    assert [item.due for item in items] == [date(2027, 3, 1)]
+
+
+def test_resent_notes_change_no_other_action(group):
+    group.save(2, f"{PRESENT}It rained.")
+
+    draft = group.preview(2, f"{PRESENT}It snowed.").draft
+
+    assert (draft.items, draft.to_review) == ((), ())

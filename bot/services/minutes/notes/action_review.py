@@ -22,6 +22,7 @@ from bot.domain.minutes.notes.vocabulary import mentions
 from bot.domain.minutes.plain_changes import with_plain_changes
 from bot.domain.minutes.reports import Report, continues_task, find_reports, is_report
 from bot.domain.minutes.shares import split_by_cluster
+from bot.domain.minutes.text_changes import is_new_text
 from bot.services.group import owners
 from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import UserUnitOfWork
@@ -41,12 +42,11 @@ def with_reports(
     work: UserUnitOfWork, draft: NotesDraft, meeting: Meeting | None, names: SlackNames
 ) -> NotesDraft:
     """Return a draft with its checklist, and the cancellations and changes reported."""
-    ticked = (item for item in draft.items if item.selected and not item.is_decision)
-    stated = {n for item in ticked if not _is_mention(item) for n in item.records}
     numbers = _open_numbers(work)
     if not numbers:
         return replace(draft, to_review=())
     history = statements.load_history(work, meeting, draft.held_on, actions=numbers)
+    stated = _stated_numbers(draft)
     earlier = _earlier_actions(history, meeting)
     others = (item for item in earlier if stated.isdisjoint(item.numbers))
     actions = sorted(others, key=lambda item: item.outcome.due or date.max)
@@ -73,17 +73,16 @@ def with_reports(
     )
 
 
-def without_reports(
+def with_new_reports(
     work: UserUnitOfWork, draft: NotesDraft, meeting: Meeting | None, names: SlackNames
 ) -> NotesDraft:
-    """Return resent notes without the items that only report on earlier actions."""
+    """Apply the reports that resent notes add or change, and leave out the others."""
     actions = (item for item in draft.items if not item.is_decision)
     may_report = any(item.is_mention or not item.numbers for item in actions)
-    if draft.is_template or not may_report:
+    if draft.is_template or not (may_report or draft.changes):
         return draft
-    history = statements.load_history(
-        work, meeting, draft.held_on, actions=_open_numbers(work)
-    )
+    numbers = _open_numbers(work)
+    history = statements.load_history(work, meeting, draft.held_on, actions=numbers)
     earlier = [
         _closing_item(candidate)
         for candidate in candidates_of(history)
@@ -91,13 +90,27 @@ def without_reports(
     ]
     key_of = note_items.member_keys(work, owners.index_of(work, names))
     reports = [*find_reports(draft.searched_text, earlier, draft.items, key_of)]
+    unstated = {*numbers} - _stated_numbers(draft)
+    new = [
+        part
+        for report in reports
+        if is_new_text(report.text, draft.changes)
+        for part in split_by_cluster(report, history, key_of)
+        if unstated.issuperset(part.action.numbers)
+    ]
+    changes = (*_changes(work, draft, new, key_of), *_cancellations(work, draft, new))
+    changed = {item.numbers for item in changes}
     # A line that only names an action would replace the answer about that action.
     answered = {each.action for each in history.own if each.is_added_by_hand}
     others = (
         i for i in draft.items if not i.is_mention or answered.isdisjoint(i.numbers)
     )
-    kept = (_unless_reported(item, reports, changed=()) for item in others)
-    return replace(draft, items=tuple(filter(None, kept)))
+    kept = (_unless_reported(item, reports, changed) for item in others)
+    return replace(
+        draft,
+        items=(*changes, *filter(None, kept)),
+        to_review=tuple(map(_as_reported, new[:_MAX_TO_REVIEW])),
+    )
 
 
 def with_unanswered_changes(
@@ -134,6 +147,12 @@ def with_finished(draft: NotesDraft) -> NotesDraft:
     with_line = {item.numbers for item in linked}
     added = (item for item in done if item.numbers not in with_line)
     return replace(draft, items=(*lines, *added), to_review=tuple(others))
+
+
+def _stated_numbers(draft: NotesDraft) -> set[int]:
+    """Return the actions about which a ticked item says something."""
+    ticked = (item for item in draft.items if item.selected and not item.is_decision)
+    return {n for item in ticked if not _is_mention(item) for n in item.records}
 
 
 def _checklist(
@@ -209,7 +228,11 @@ def _changes(
     )
     own = outcomes.describe(replace(own, items=tuple(read)), history)
     asked = (questions.with_questions(item, {}) for item in own.items)
-    return [item for item in asked if item.is_asked or item.changed_fields]
+    return [
+        item
+        for item in asked
+        if item.is_asked or (item.changed_fields and (item.due or item.owners))
+    ]
 
 
 def _as_follow_up(item: NotesItem, reports: Sequence[Report]) -> NotesItem:

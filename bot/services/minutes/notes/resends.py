@@ -141,6 +141,8 @@ def _with_choices(
 ) -> Iterator[NotesItem]:
     known = {change_key(item): item for item in previewed}
     for item in items:
+        if item.is_editable and not item.read and change_key(item) in known:
+            continue  # a report's change, which follows as it was previewed
         old = known.get(change_key(item), item)
         if old.edited or old.questions != item.questions:
             yield old

@@ -47,7 +47,7 @@ def with_questions(
     draft = _with_approval(work, draft, names)
     draft = _with_untouched(work, draft, meeting)
     if status is MinutesStatus.CIRCULATED:
-        return action_review.without_reports(work, draft, meeting, names)
+        return action_review.with_new_reports(work, draft, meeting, names)
     return action_review.with_reports(work, draft, meeting, names)
 
 
