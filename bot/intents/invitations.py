@@ -14,6 +14,9 @@ _AS_MEMBER = re.compile(
     r"\b(?!['\u2019])"
 )
 _BY_EMAIL = re.compile(r"(?i)\b(?:e-?)?mails?\b")
+_ONLY_EMAIL = re.compile(
+    r"(?i)\b(?:only (?:\w+ )?e-?mail|e-?mail.only|(?:member|representative) by e-?mail)"
+)
 _NO_NEW_MEMBER = re.compile(
     r"(?i)\b(?:guest|external|speaker|expert|agenda|action|task|remind"
     r"|my (?:\w+ )?(?:e-?mail|address)|member of (?!the |our )(?-i:[a-z]+)"
@@ -41,7 +44,7 @@ def recognise_member_by_email(
     """Recognise a request to add someone without Slack as a member, not as a guest."""
     address = _ADDRESS.search(line)
     words = " ".join("@" if "@" in word else word for word in line.split())
-    has_no_slack = _NO_SLACK.search(words)
+    has_no_slack = _NO_SLACK.search(words) or _ONLY_EMAIL.search(words)
     is_member = _AS_MEMBER.search(words)
     has_sign = is_member or (address and (has_no_slack or _BY_EMAIL.search(words)))
     is_asked = recognition.intent == "/sig members invite" or (

@@ -389,14 +389,18 @@ def listing(roster: Roster, sig: Sig, *, offset: int = 0, only: str = "") -> Pos
         for start in range(0, len(lines), _LINES_PER_BLOCK):
             chunk = lines[start : start + _LINES_PER_BLOCK]
             parts.append("\n".join(chunk))
-    buttons = page.buttons(
+    controls = page.buttons(
         "members", lambda start: MemberPageButton(offset=start, only=only)
     )
     if roster.may_manage:
-        buttons.append(button("Change role or cluster", CHANGE, 0))
+        controls.append(button("Change role or cluster", CHANGE, 0))
+        by_email = "/sig invite-by-email"
+        controls.append(
+            buttons.open_button("Add someone without Slack", by_email, sig.id)
+        )
     if roster.may_invite:
-        buttons.append(button("Invite a guest", INVITE, 0))
-    return Post.of(head, parts, buttons, text=fallback_text(head, *parts))
+        controls.append(button("Invite a guest", INVITE, 0))
+    return Post.of(head, parts, controls, text=fallback_text(head, *parts))
 
 
 def card(member_card: MemberCard) -> Post:

@@ -424,3 +424,11 @@ def test_cluster_of_a_member_without_slack_is_preselected(group):
 
     values = read_values(chair.client.view)
     assert (values["cluster"], values["new_cluster"] or "") == (key, "")
+
+
+def test_member_list_leads_to_the_form_for_someone_without_slack(group):
+    chair = group.chair.type("/sig members")
+
+    chair.press("Add someone without Slack")
+
+    assert "email" in read_values(chair.client.view)

@@ -133,6 +133,19 @@ def test_member_on_email_is_added_with_name_and_address(text, address):
 @pytest.mark.parametrize(
     "text",
     [
+        "how do I add a member who only uses email?",
+        "I want to add an email-only member",
+        "invite a representative by email",
+    ],
+)
+def test_member_on_email_can_be_added_without_an_address(text):
+    assert offered(text)[0] == "/sig invite-by-email"
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "add the email of a member to the minutes",
         "invite Ada to the next meeting by email, {}",
         "add Ada as a guest, she only uses email: {}",
         "add an action: email {} about the member list",
