@@ -11,6 +11,7 @@ from itertools import groupby, pairwise
 from bot.domain.minutes import lists
 from bot.domain.minutes.notes.mail import without_headers
 from bot.domain.minutes.notes.markup import strip_markup, unescape
+from bot.domain.minutes.notes.tables import read_header
 from templates.common.text import HARD_BREAK, markdown_inline
 
 _HEADING = re.compile(r"(#{1,6}) +(\S.*)")
@@ -34,7 +35,7 @@ def notes_to_markdown(text: str) -> str:
         if not _RULE.fullmatch(line.strip())
     ]
     blocks: list[str] = []
-    for kind, group in groupby(lines, key=_kind):
+    for kind, group in groupby(_with_table_edges(lines), key=_kind):
         run = list(group)
         if kind == "heading":
             blocks += map(_heading, run)
@@ -45,6 +46,18 @@ def notes_to_markdown(text: str) -> str:
         elif kind:
             blocks.append(HARD_BREAK.join(map(_inline, run)))
     return "\n\n".join(blocks)
+
+
+def _with_table_edges(lines: Sequence[str]) -> Iterator[str]:
+    """Mark typed rows as a table if the first is like "Action | Who | Status"."""
+    for is_typed, group in groupby(lines, key=_is_typed_row):
+        run = list(group)
+        is_table = is_typed and len(run) > 1 and read_header(cells_in(run[0]))
+        yield from (f"|{line}" if is_table else line for line in run)
+
+
+def _is_typed_row(line: str) -> bool:
+    return line.count(" | ") > 1 and _kind(line) in {"text", "numbered"}
 
 
 def cells_in(row: str) -> list[str]:

@@ -119,7 +119,7 @@ def progress_of(report: str, task: str, *, is_listed: bool) -> Progress:
     report = _without_content(report, task)
     sentences = split_statements(report)
     firm = [each for each in sentences if not signals.is_doubtful(each)]
-    if any(_drops(each, task) for each in firm):
+    if any(_drops(each, task) for each in sentences):
         return Progress.DROPPED
     others = _without_words_of(task, report)
     _, *later = split_statements(others)
@@ -196,8 +196,14 @@ def _extent_of(report: str, task: str, *, is_listed: bool) -> Progress:
 
 def _drops(sentence: str, task: str) -> bool:
     """Whether a sentence is like "The list is no longer needed"."""
-    report = _IS_DROPPED.match(sentence)
-    return report is not None and _names(report[1] or report[2], task)
+    reason, _, outcome = sentence.rpartition(", so ")
+    report = _IS_DROPPED.match(outcome)
+    if not report or signals.is_doubtful(outcome) or mentions("if|unless", reason):
+        return False
+    subject = report[1] or report[2]
+    # A reason that names the task lets the rest use any one of its words.
+    is_explained = stems(reason) & main_stems(task) and stems(subject) <= stems(task)
+    return _names(subject, task) or bool(is_explained)
 
 
 def _finishes(sentence: str, task: str) -> bool:
@@ -235,7 +241,7 @@ def _finishes(sentence: str, task: str) -> bool:
 def _states_result(clause: str, task: str) -> bool:
     """Whether a clause has only a task's words and its result: "The page is live"."""
     stated = re.fullmatch(
-        r"(?i)\W*(?:(?:\w+ )?(?:has )?finished (.+?)"
+        r"(?i)\W*(?:(?:\w+ )?(?:has )?(?:finished|did) (.+?)(?: last \w+)?"
         rf"|(?:both )?(.+?){_IS} (?:{results_of(task)})"
         r"(?: (?:on|last) .+| as well| too)?)\W*",
         clause,

@@ -50,6 +50,7 @@ _FOR_ALL = {Progress.OPEN, Progress.PROBABLY_DROPPED}
 _PROBABLE = {Progress.PROBABLY_DONE, Progress.PROBABLY_DROPPED}
 _LABEL = re.compile(r"(\w+(?: \w+){1,3}): ")
 _SUBJECT = re.compile(r"the (\w+(?: \w+){0,2}?) (?:is|are|was|were|has|have) ")
+_OBJECT = re.compile(r"\w+ (?:the|an?|her|his|our) (?!rest|other|remain|last|miss)(.+)")
 _NEXT_SUBJECT = re.compile(
     r"(?<=,) (?=and the |(?:and|but|while) [A-ZÀ-Þ]\w)"
     rf"| (?=(?:and|but|while) [A-ZÀ-Þ]\w+ (?:has|is|still|{signals.PAST})\b)"
@@ -138,7 +139,8 @@ def find_reports(
         own = _without_next_topic(own, action)
         words = " ".join(each.text for each in own)
         read = tuple(item for each in own for item in each.items)
-        progress = progress_of(words, action.outcome.text, is_listed=bool(read))
+        said = _without_speaker(words, key_of)
+        progress = progress_of(said, action.outcome.text, is_listed=bool(read))
         is_ticked = any(item.is_done and not item.is_cancelled for item in read)
         if is_ticked and progress is Progress.OPEN and not is_unfinished(words):
             progress = Progress.PROBABLY_DONE
@@ -155,6 +157,11 @@ def find_reports(
             items=read,
             is_convincing=is_convincing,
         )
+
+
+def _without_speaker(report: str, key_of: Callable[[str], str]) -> str:
+    name, _, rest = report.partition(": ")
+    return rest if rest and name.istitle() and key_of(name) else report
 
 
 def _names_any(actions: Sequence[NotesItem], heading: str) -> bool:
@@ -285,9 +292,19 @@ def _continues(first: _Sentence, later: _Sentence) -> bool:
     """Whether a sentence belongs to a report, as "I aim for 3 May" does to a delay."""
     if not later.is_other_business:
         return True
+    if any(_has_other_object(item, first) for item in later.items):
+        return False
     has_no_subject = len(later.words) <= _FEW_WORDS or mentions(_PRONOUN, later.text)
     is_date = mentions(signals.DAY, later.text) and not mentions(NEXT_DATE, later.text)
     return has_no_subject and is_date and is_unfinished(first.text)
+
+
+def _has_other_object(item: NotesItem, report: _Sentence) -> bool:
+    """Whether a task is like "Book the room", after a report on something else."""
+    task = _OBJECT.match(item.text)
+    if task is None or mentions("it|them", item.text):
+        return False
+    return report.words.isdisjoint(stems(task[1]))
 
 
 def _assign(

@@ -436,3 +436,21 @@ def test_those_who_are_not_there_get_no_task():
 
     assert names(notes.absent) == ["Eva", "Jo"]
     assert not notes.actions
+
+
+@pytest.mark.parametrize(
+    ("absence", "is_excused"),
+    [
+        ("Eva could not join", True),
+        ("Eva couldn't make it", True),
+        ("Eva can't come", True),
+        ("Eva didn't come", False),
+        ("Eva was absent", False),
+    ],
+)
+def test_being_unable_to_come_counts_as_apologies(absence, is_excused):
+    notes = parse(f"Were there: Anna, Piet. {absence}.")
+
+    assert [(each.name, each.is_excused) for each in notes.absent] == [
+        ("Eva", is_excused)
+    ]

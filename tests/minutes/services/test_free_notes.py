@@ -28,7 +28,7 @@ LIMITS = {
     "tuning": {
         "whole meeting": 76,
         "done": 33,
-        "task": 29,
+        "task": 27,
         "extra": 28,
         "decision": 23,
         "dropped": 11,

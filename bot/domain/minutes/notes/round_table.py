@@ -12,6 +12,7 @@ _WILL = re.compile(r"(?:(?:[Ss]he|[Hh]e) w|[Ww])ill (?:also )?([a-z][^?]+)")
 _LABEL = re.compile(r"([^:]{1,40}?)(?::| [-\u2013]) ")
 _NEXT_TASK = re.compile(r"(?<=\. )(?:He|She|(?:Next|Now|Then),? s?he)(?= will )")
 _OTHER_NAME = re.compile(r"[a-z,] [A-ZÀ-Þ][a-z]")
+_ORGANISATION = re.compile(r"\b[Tt]he(?: [A-ZÀ-Þ]\w+){2,}")
 
 
 def with_speakers(
@@ -35,9 +36,9 @@ def _without_pronoun(text: str, people: NameRecogniser) -> str:
     """Name the owner in "Anna: it is ready. She will test it", if no one else is."""
     label = _LABEL.match(text)
     pronoun = _NEXT_TASK.search(text) if label else None
-    if not (label and pronoun) or _OTHER_NAME.search(
-        text, label.end(), pronoun.start()
-    ):
+    if not (label and pronoun):
+        return text
+    if _OTHER_NAME.search(_ORGANISATION.sub("", text[label.end() : pronoun.start()])):
         return text
     speaker = _members_in(label[1], people) or pronoun[0]
     return text[: pronoun.start()] + speaker + text[pronoun.end() :]

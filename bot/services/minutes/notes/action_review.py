@@ -16,7 +16,9 @@ from bot.domain.minutes.corrections import action_values
 from bot.domain.minutes.drafts import NotesDraft, NotesItem
 from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import NotesItemKind
+from bot.domain.minutes.notes import signals
 from bot.domain.minutes.notes.duplicates import keywords
+from bot.domain.minutes.notes.people import starts_with_verb
 from bot.domain.minutes.notes.prose import reports_ongoing_work
 from bot.domain.minutes.notes.vocabulary import mentions
 from bot.domain.minutes.plain_changes import with_plain_changes
@@ -255,6 +257,8 @@ def _unless_reported(
     """Drop an item that is only a report; untick it if a resend would tick it."""
     own = [each.action.numbers for each in reports if item in each.items]
     is_change = any(numbers in changed for numbers in own)
+    if _only_alters(item, reports):
+        return None
     if item.is_decision:
         return _unticked(item) if is_change and not item.selected else item
     if _is_mention(item) and (is_change or (own and item.has_free_status)):
@@ -269,6 +273,17 @@ def _unless_reported(
     return (
         None if item.is_done or (is_remark and not item.selected) else _unticked(item)
     )
+
+
+def _only_alters(item: NotesItem, reports: Sequence[Report]) -> bool:
+    """Whether an item only repeats that an action is postponed or dropped."""
+    if item.numbers or item.row or (item.is_decision and item.selected):
+        return False
+    own = {each.progress for each in reports if item in each.items}
+    if own & _DROPPED:
+        return mentions(signals.CALLED_OFF, item.text)
+    is_postponed = mentions(signals.CHANGE, item.text) and not item.is_decision
+    return Progress.OPEN in own and is_postponed and not starts_with_verb(item.text)
 
 
 def _unticked(item: NotesItem) -> NotesItem:

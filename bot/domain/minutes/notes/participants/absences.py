@@ -10,10 +10,11 @@ from bot.domain.minutes.notes.vocabulary import mentions
 
 _AWAY = any_of(r"""(?:off )?sick, ill, unwell, away, travel+ing, sorry, declined,
     on (?:\w+ )?(?:holidays?|leave|vacation), apologi[sz]e[ds], no.show, missing,
-    not(?: there| here| present)?(?=[.,;)]|$), (?:did|could|can) ?n.?.t come""")
+    not(?: there| here| present)?(?=[.,;)]|$),
+    (?:(?:did|could|can) ?n.?.t|can.t) (?:attend|join|come|make it)""")
 _REASON = rf"(?:{_AWAY}|\({_AWAY}(?:, {_AWAY})?\))"
 _REASONS = rf"{_REASON}(?:,? {_REASON})?(?=[.,;)]| \(|$)"
-_NAME = r"[^\W\d][\w'-]*(?: (?!and |was |is |but )\w[\w'-]*){,3}?"
+_NAME = r"(?!and |but )[^\W\d][\w'-]*(?: (?!and |was |is |but )\w[\w'-]*){,3}?"
 _FULL_NAME = r"[A-ZÀ-Ž][\w'-]*(?: (?:[a-z]{2,3} )?(?<! and )[A-ZÀ-Ž][\w'-]*){,2}"
 _NAMES = rf"{_FULL_NAME}(?:(?:,| and) {_FULL_NAME}){{,9}}"
 _FORMS = (
