@@ -34,6 +34,10 @@ _SUBJECT = re.compile(
     r"(?i)\b(?:the|our|his|her|their) (\w+(?: \w+)??) (?:is|are|was|were|has|have|will)"
     r" [^,.;]*\d"
 )
+_BARE_SUBJECT = re.compile(
+    r"(?i)(?:^|[.;] )(?!now |it |this )(\w+) (?:is |was )?(?:moved|postponed|due) "
+    r"(?:to |until |\d)"
+)
 _PART_OF_TASK = "date deadline term rest"
 
 
@@ -64,6 +68,7 @@ def _states_no_change(sentence: str) -> bool:
 def _is_deadline(change: str, item: NotesItem, history: History) -> bool:
     """Whether a report's only date is the task's, unlike "The fair moved to 3 May"."""
     own = stems(f"{item.outcome.text} {_PART_OF_TASK}")
-    is_own = all(stems(subject) & own for subject in _SUBJECT.findall(change))
+    subjects = (*_SUBJECT.findall(change), *_BARE_SUBJECT.findall(change))
+    is_own = all(stems(subject) & own for subject in subjects)
     has_one_date = len({*coming_days(item, history)}) == 1
     return is_own and has_one_date and mentions(_DEADLINE, change)

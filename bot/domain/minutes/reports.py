@@ -136,7 +136,7 @@ def find_reports(
     starts = [passage[0] for _, passage in found]
     for action, (first, *rest) in found:
         own = [first, *takewhile(lambda each: each not in starts, rest)]
-        own = _without_next_topic(own, action)
+        own = _without_next_topic(_before_next_task(own, action), action)
         words = " ".join(each.text for each in own)
         read = tuple(item for each in own for item in each.items)
         said = _without_speaker(words, key_of)
@@ -167,6 +167,22 @@ def _without_speaker(report: str, key_of: Callable[[str], str]) -> str:
 def _names_any(actions: Sequence[NotesItem], heading: str) -> bool:
     words = stems(heading)
     return any(_overlaps(words, stems(action.outcome.text)) for action in actions)
+
+
+def _before_next_task(passage: _Passage, action: NotesItem) -> _Passage:
+    """End a report where someone else is given other work, and so another date."""
+    owners = set(action.outcome.owners)
+
+    def is_other_work(item: NotesItem) -> bool:
+        is_other_person = bool(item.owners) and owners.isdisjoint(item.owners)
+        is_same_work = continues_task(item) or _verb_of(item) == _verb_of(action)
+        return is_other_person and starts_with_verb(item.text) and not is_same_work
+
+    for at, sentence in enumerate(passage[1:], start=1):
+        is_handover = mentions(signals.HANDOVER, sentence.text)
+        if any(map(is_other_work, sentence.items)) and not is_handover:
+            return passage[:at]
+    return passage
 
 
 def _without_next_topic(passage: _Passage, action: NotesItem) -> list[_Sentence]:

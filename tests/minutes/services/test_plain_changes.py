@@ -78,10 +78,19 @@ def test_change_in_any_plain_words_starts_ticked(group):
         assert item.outcome.due == date(2027, 3, 1), report
 
 
+@pytest.mark.parametrize("task", ["test it", "tell them that it is postponed"])
+def test_someone_elses_task_after_a_delay_is_a_new_action(group, task):
+    group.save(2, f"Registration page not ready. Anna will {task} by 20 February.")
+
+    assert page_of(group) == ("Piet Sousa", date(2027, 2, 1), "open")
+    assert group.actions()[2].title.lower() == task
+
+
 def test_unsettled_change_or_another_date_is_not_ticked(group):
     for text in (
         "Registration page: not ready. Piet is on leave until 1 March.",
         "Registration page: not ready. The conference is moved to 12 May.",
+        "Registration page: not ready. Webinar moved to 12 May.",
         "Registration page: not ready. Can we move it to 1 March?",
         "Registration page: not ready, maybe by 1 March.",
         "Registration page: not ready. Piet asked to move it to 1 March.",

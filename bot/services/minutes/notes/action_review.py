@@ -277,13 +277,14 @@ def _unless_reported(
 
 def _only_alters(item: NotesItem, reports: Sequence[Report]) -> bool:
     """Whether an item only repeats that an action is postponed or dropped."""
-    if item.numbers or item.row or (item.is_decision and item.selected):
+    is_stated = item.numbers or item.row or (item.is_decision and item.selected)
+    if is_stated or starts_with_verb(item.text):
         return False
     own = {each.progress for each in reports if item in each.items}
     if own & _DROPPED:
         return mentions(signals.CALLED_OFF, item.text)
     is_postponed = mentions(signals.CHANGE, item.text) and not item.is_decision
-    return Progress.OPEN in own and is_postponed and not starts_with_verb(item.text)
+    return Progress.OPEN in own and is_postponed
 
 
 def _unticked(item: NotesItem) -> NotesItem:
