@@ -133,10 +133,18 @@ def _row_for(typed: TypedRow, rows: Sequence[ActionRow], day: date) -> ActionRow
         row for row in numbered if not text or similarity(words, keywords(row.text))
     ]
     return max(
-        worded or related,
+        worded or related or _named_in_short(typed, rows),
         key=lambda row: (row in numbered, row.due == due, typed.owner in row.owner),
         default=None,
     )
+
+
+def _named_in_short(typed: TypedRow, rows: Sequence[ActionRow]) -> list[ActionRow]:
+    """Return the only action that a row with a status can mean by "Survey"."""
+    words = keywords(typed.text) if typed.status else frozenset()
+    unworded = (row for row in rows if not row.written)
+    found = [row for row in unworded if words and words <= keywords(row.text)]
+    return found if len(found) == 1 else []
 
 
 def _letters(text: str) -> str:

@@ -34,7 +34,13 @@ _RESULTS = {
     _SEND: "(?:went|gone) out",
 }
 _NOT_NEEDED = "no longer (?:needed|required|relevant)|(?:is|are|was|were) dropped"
-_IS_DROPPED = re.compile(rf"(?i)\W*we drop ([^,;]+)|(.+?){_IS} (?:{_NOT_NEEDED})")
+_IS_DROPPED = re.compile(
+    r"(?i)\W*we drop ([^,;]+)"
+    rf"|(.+?)(?:{_IS} (?:{_NOT_NEEDED})|(?::| -) we drop (?:it|this)\b)"
+)
+_QUALIFIES_DROP = (
+    f"{vocabulary.RESERVATION}|{vocabulary.HEDGE}|{signals.CHANGE}|unless|until|will"
+)
 _PREPOSITION = re.compile(" (?:of|for|from|to|into|in|on|at|with|about) ")
 _PARTICIPLE = re.compile(
     r"\b(?:has|have|been|is|are|was|were|(?P<subject>s?he|[A-ZÀ-Þ]\w+))"
@@ -78,7 +84,7 @@ _FINDINGS = re.compile(
 _ENQUIRY = "^(?:contact|ask|call|talk|speak|approach)"
 _REPLY = re.compile(r", they (?:are|were|like|said|want|have) [^.]+")
 _RESPONSES = re.compile(
-    r"(?:,| and) we have \w+ (?:answers|replies|responses|registrations) so far"
+    r"(?:,|(?:,| and) we have) \w+ (?:answers|replies|responses|registrations) so far"
 )
 _NO_ANSWER = re.compile(
     r"(?i)[,.;] (?:but )?(?:no (?:answer|reply|response|reaction)s?(?: yet| so far)?"
@@ -197,8 +203,11 @@ def _extent_of(report: str, task: str, *, is_listed: bool) -> Progress:
 def _drops(sentence: str, task: str) -> bool:
     """Whether a sentence is like "The list is no longer needed"."""
     reason, _, outcome = sentence.rpartition(", so ")
+    outcome, _, remark = outcome.partition(", ")
     report = _IS_DROPPED.match(outcome)
-    if not report or signals.is_doubtful(outcome) or mentions("if|unless", reason):
+    if not report or signals.is_doubtful(outcome) or "?" in remark:
+        return False
+    if mentions("if|unless", reason) or mentions(_QUALIFIES_DROP, remark):
         return False
     subject = report[1] or report[2]
     # A reason that names the task lets the rest use any one of its words.

@@ -3,7 +3,7 @@
 import re
 from calendar import month_name
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 from itertools import islice, takewhile
 
@@ -127,10 +127,11 @@ def find_reports(
     ``items`` have been read from the same text, and ``key_of`` finds a member by name.
     """
     lines = report_lines(text, partial(_names_any, actions))
+    numbers = {number for action in actions for number in action.numbers}
     passages = [
         passage
         for line in _read_lines(lines, items, key_of)
-        for passage in _passages(line)
+        for passage in _passages([_unless_linked(each, numbers) for each in line])
     ]
     found = _assign(passages, actions)
     starts = [passage[0] for _, passage in found]
@@ -157,6 +158,13 @@ def find_reports(
             items=read,
             is_convincing=is_convincing,
         )
+
+
+def _unless_linked(sentence: _Sentence, numbers: set[int]) -> _Sentence:
+    """Set a sentence aside if it is known to be about some other action."""
+    linked = {n for item in sentence.items if item.selected for n in item.numbers}
+    is_other = bool(linked) and linked.isdisjoint(numbers)
+    return replace(sentence, is_other_business=True) if is_other else sentence
 
 
 def _without_speaker(report: str, key_of: Callable[[str], str]) -> str:
@@ -239,8 +247,20 @@ def _read_lines(
     sources = [_source_of(item, lines) for item in items]
     for line in lines:
         own = [item for item, each in zip(items, sources, strict=True) if each == line]
-        clauses = (c for each in split_statements(line) for c in _clauses_of(each))
-        yield [_read_sentence(each, own, key_of) for each in clauses]
+        clauses = [c for each in split_statements(line) for c in _clauses_of(each)]
+        yield [
+            _read_sentence(each, _without_tasks_of(clauses, each, own), key_of)
+            for each in clauses
+        ]
+
+
+def _without_tasks_of(
+    clauses: Sequence[str], clause: str, items: Sequence[NotesItem]
+) -> list[NotesItem]:
+    """Leave out the items that another clause has word for word, and this one not."""
+    elsewhere = (i for i in items if any(i.text.lower() in c.lower() for c in clauses))
+    others = [item for item in elsewhere if item.text.lower() not in clause.lower()]
+    return [item for item in items if item not in others]
 
 
 def _clauses_of(sentence: str) -> list[str]:
@@ -363,7 +383,8 @@ def _evidence(action: NotesItem, passage: _Passage) -> int:
     verb = _verb_of(action)
     shared = first.words & stems(action.outcome.text)
     # "The translation" names a task to translate, but "Anna sent" names nothing.
-    has_noun = any(mentions(rf"the {stem}\w+n", first.text) for stem in verb & shared)
+    nouns = (rf"the {stem}\w+n|{stem}\w*ions?" for stem in verb & shared)
+    has_noun = any(mentions(noun, first.text) for noun in nouns)
     if not (shared - verb or has_noun) or _has_other_topic(passage, action):
         return 0
     main = main_stems(action.outcome.text) - verb

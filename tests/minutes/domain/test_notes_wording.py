@@ -454,3 +454,28 @@ def test_being_unable_to_come_counts_as_apologies(absence, is_excused):
     assert [(each.name, each.is_excused) for each in notes.absent] == [
         ("Eva", is_excused)
     ]
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "Piet: funding overview not ready, needs more time, new date 26 March.",
+        "Overview | Piet | postponed to 26 March",
+        "The workshop will be on 26 March",
+        "Room booked for 26 March",
+    ],
+)
+def test_date_in_a_report_is_not_the_date_of_the_notes(line):
+    assert parse(f"March meeting\nThere: Anna, Piet\n\n{line}").held_on is None
+
+
+def test_first_sentence_may_say_whom_we_met_with():
+    sentence = "We met on 13 April with Anna, Piet and Jo."
+
+    notes = parse(f"{sentence} Eva sent apologies.")
+
+    assert (names(notes.present), names(notes.absent)) == (
+        ["Anna", "Piet", "Jo"],
+        ["Eva"],
+    )
+    assert not parse(f"Funding\n\nIt is slow.\n\n{sentence}").present

@@ -34,6 +34,7 @@ def test_plain_report_after_a_name_starts_ticked(group):
         "Anna: did the two nurse interviews last week, very useful.": 2,
         "Anna did the nurse interviews.": 2,
         DROPPED: 3,
+        "Speaker from the Lift Makers Guild: we drop this, no time": 3,
     }
     for text, number in cases.items():
         assert closed_by(group, text) == [number], text
@@ -43,6 +44,8 @@ def test_other_report_after_a_name_closes_nothing(group):
     for text in (
         "Piet: outline of the chapter on barriers is finished.",
         "Piet: chapter on barriers is nearly finished.",
+        "Speaker from the Lift Makers Guild: we drop this, unless they answer",
+        "Speaker from the Lift Makers Guild: we drop this, right?",
         "Budget: chapter is finished.",
         "Anna: did one of the nurse interviews last week.",
         "Anna: did one nurse interview.",
@@ -93,3 +96,78 @@ def test_lines_with_bars_but_no_header_stay_text():
     signature = "Jo Doe | Manager | Fjord Port\n+00 123 | Quay 1 | Fjordby"
 
     assert "---" not in notes_to_markdown(signature)
+
+
+def test_report_is_found_beside_a_new_task_on_the_same_subject(database):
+    rows = (
+        "1 | Send the survey to the hospitals | Piet | 1 February 2027",
+        "2 | Translate the leaflet into Dutch | Anna Tamm | 1 February 2027",
+    )
+    group = after_first_minutes(database, table(*rows))
+
+    group.save(
+        2,
+        "Piet: survey was sent to the hospitals last week, 9 answers so far. "
+        "He will analyse the survey answers by 9 April.\n"
+        "Anna: translations are finished.",
+    )
+
+    assert group.statuses() == ["done", "done", "open"]
+
+
+def test_we_move_it_is_a_postponement_and_no_decision(group):
+    text = "Anna did not get to the checklist yet, we move this to 30 April."
+
+    assert not group.preview(2, text).draft.overlooked
+    group.save(2, text)
+    assert str(group.actions()[3].due_on) == "2027-04-30"
+
+
+def test_notes_are_read_the_same_after_an_undo(group):
+    text = (
+        "Old actions\n- chapter on barriers ready, thanks Piet\n"
+        "- checklist is delayed, new date 30 April\n"
+        "- Speaker from the Lift Makers Guild: dropped\n\n"
+        "To do\n- Anna sends the nurse interviews to the press by 21 May"
+    )
+    group.save(2, text)
+    saved = [(each.status, each.due_on) for each in group.actions()]
+    group.undo(2)
+
+    group.save(2, text)
+
+    assert [(each.status, each.due_on) for each in group.actions()] == saved
+    assert group.statuses() == ["done", "open", "cancelled", "open", "open"]
+
+
+def test_corrected_date_of_a_new_task_moves_no_older_action(group):
+    text = "To do\n- Anna sends the nurse interviews to the press by 21 May"
+    group.save(2, text)
+
+    group.save(2, text.replace("21", "22"))
+
+    dates = [str(each.due_on) for each in group.actions()]
+    assert (dates[1], dates[4:]) == ("2027-02-01", ["2027-05-22"])
+
+
+def test_postponed_row_is_printed_once(group):
+    group.save(2, "Action | Who | Status\nChecklist | Anna | postponed to 5 March")
+
+    printed = group.printed(2)
+
+    assert "Not tracked" not in printed
+    assert "| 5 March 2027 | Open | postponed to 5 March |" in printed
+
+
+def test_volunteer_and_general_agreement_start_ticked(group):
+    text = (
+        "Anna volunteered to order the badges for 9 July. "
+        "Everybody agrees that the paper will have 20 pages."
+    )
+
+    items = group.preview(2, text).draft.items
+
+    assert [(item.is_decision, item.selected) for item in items] == [
+        (True, True),
+        (False, True),
+    ]

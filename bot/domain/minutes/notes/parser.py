@@ -11,7 +11,7 @@ from bot.domain.common import dates
 from bot.domain.common.folding import fold_aligned
 from bot.domain.group.owners import OwnerIndex
 from bot.domain.minutes.approvals import mentioned_approvals
-from bot.domain.minutes.notes import vocabulary
+from bot.domain.minutes.notes import signals, vocabulary
 from bot.domain.minutes.notes.actions import ActionReader
 from bot.domain.minutes.notes.agenda import with_agenda_items
 from bot.domain.minutes.notes.agreements import Assembly
@@ -47,8 +47,10 @@ _MARKED_LINE = (
     rf"*_]{{0,3}}(?::|$)"
 )
 _APOLOGIES_WITHOUT_COLON = re.compile(r"[.;] (?:Apologies|Apols)(?= [A-Z])")
+_MET_WITH = re.compile(r"\A(We met[^.\n]{0,40}?) with (?=[A-Z]\w+(?: [A-Z]\w+)?, )")
 _DEADLINE = r"(?:by|until|due|deadline)\b.{0,20}\d+"
 _PLANNED = "(?:agreed|decided|proposed|suggested) (?:to|that|on)"
+_STILL_TO_COME = f"{signals.CHANGE}|will|for(?= $)"
 _FREE_TEXT = {Place.TITLE, Place.HEADING, Place.PROSE}
 _STATEMENTS = {Place.PROSE, Place.DECISION}
 _MAX_MESSAGES = 20
@@ -177,7 +179,8 @@ def _may_correct(reply: str) -> bool:
 def _parse(
     message: MailMessage, *, held_on: date, group: OwnerIndex | None, is_day_known: bool
 ) -> ParsedNotes:
-    lines = read_lines(_APOLOGIES_WITHOUT_COLON.sub(r"\g<0>:", message.body))
+    body = _MET_WITH.sub(r"\1. Present were ", message.body)
+    lines = read_lines(_APOLOGIES_WITHOUT_COLON.sub(r"\g<0>:", body))
     # A memo's date is the meeting's, but one with a time is when an email was sent.
     memo_date = "" if ":" in message.date else message.date
     for label, value in (("Date", memo_date), ("Subject", message.subject)):
@@ -244,5 +247,8 @@ def meeting_date(lines: Sequence[NotesLine], around: date) -> date | None:
 
 
 def _is_discussion(text: str) -> bool:
-    """Whether a text reports what was said or decided at the meeting."""
+    """Whether a text reports what was said, decided or planned at the meeting."""
+    is_title = vocabulary.mentions(f"{vocabulary.TITLE}|{vocabulary.MEETING}", text)
+    if not is_title and vocabulary.mentions(_STILL_TO_COME, text):
+        return True
     return bool(find_speakers(text)) or vocabulary.mentions(_PLANNED, text)

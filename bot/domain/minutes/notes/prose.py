@@ -30,7 +30,7 @@ _GROUP_DECIDES = (
     r"(?:(?P<firm>(?:decided|resolved|voted|took the decision)"
     r" (?:to|not|that|on|against)"
     r"|approved|adopted|settled on)"
-    r"|agreed (?:(?P<to>to|not to)|that|on)|(?<=we )agreed) (?P<rest>.+)"
+    r"|agree[ds] (?:(?P<to>to|not to)|that|on)|(?<=we )agreed) (?P<rest>.+)"
 )
 _IMPERSONAL = (
     rf"\b(?:{vocabulary.IT_WAS_DECIDED}(?=,? \S+ \S)"
@@ -46,7 +46,8 @@ _IMPERSONAL = (
 )
 _AGREED_OPINION = rf" (?:that )?(?:this|it) (?:(?:is|would be) )?{vocabulary.OPINION}\b"
 _ASSIGNS = re.compile(
-    r" (?:(?:is going )?to|will) (?!(?:the|an?|all|be(?! \w+ing)|have been) )[a-z]"
+    r" (?:(?:is going |volunteered )?to|will)"
+    r" (?!(?:the|an?|all|be(?! \w+ing)|have been) )[a-z]"
 )
 _AFTER_TOPIC = re.compile(r"^|[:;,] (?:so |and )?| (?:[-\u2013\u2014→]|[-=]+>) ")
 _NOT_FIRM = f"{vocabulary.HEDGE}|if|unless|whether"

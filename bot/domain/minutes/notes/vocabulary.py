@@ -318,7 +318,7 @@ IT_WAS_DECIDED = _any("""it is decided,
     (?:das team|die gruppe) (?:beschloss|hat beschlossen), wir haben beschlossen,
     (?:er is|er werd|we hebben) (?:besloten|afgesproken), het team besloot,
     se (?:acordo|decidio), el (?:equipo|grupo) (?:acordo|decidio)""")
-GROUP = _any("""we, they, everyone, all,
+GROUP = _any("""we, they, everyone, everybody, all,
     (?:the |all )?(?:team|group|members|participants|attendees|clusters|partners),
     the (?:finance|executive|steering|management) committee,
     (?:the )?(?:committee|board|(?:parish )?council|meeting|trustees|councill?ors),

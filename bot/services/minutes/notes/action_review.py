@@ -329,9 +329,12 @@ def _open_numbers(work: UserUnitOfWork) -> list[int]:
 def _earlier_actions(history: History, meeting: Meeting | None) -> Iterator[NotesItem]:
     """Yield an unticked item that would close each earlier action."""
     for candidate in candidates_of(history):
-        is_own = meeting and candidate.is_own
+        # Minutes that have been withdrawn no longer speak for an action.
+        is_own = meeting and (
+            candidate.earlier or candidate.copies[0].meeting == meeting.number
+        )
         is_earlier = candidate.starts_at <= history.blank.at and not is_own
-        if is_earlier and not candidate.is_continued:
+        if is_earlier and candidate.is_open and not candidate.is_continued:
             yield _closing_item(candidate)
 
 
