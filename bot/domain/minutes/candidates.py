@@ -25,10 +25,13 @@ from bot.domain.minutes.notes.duplicates import (
     keywords,
     similarity,
 )
+from bot.domain.minutes.notes.people import starts_with_verb
 
 # "Send the slides" and "Send the minutes" score 0.4, and are not worth a question.
 RELATED_SCORE = 0.5
 _MAX_OPTIONS = 90  # a menu in Slack has at most 100
+# These verbs fit any task that is carried over.
+_CARRYING_ON = keywords("finish complete finalise finalize continue")
 
 
 class Fit(IntEnum):
@@ -192,6 +195,7 @@ class Comparison:
     ) -> None:
         self.item = item
         self.candidate = candidate
+        self._words = words
         wordings = candidate.wordings
         self.score = max((similarity(words, each) for each in wordings), default=0)
         self.is_extended = any(words <= each or each <= words for each in wordings)
@@ -273,10 +277,25 @@ class Comparison:
         is_review = self.is_report and not (has_heading and self.item.agenda_item)
         if self.same_number or self.candidate.is_own:
             return self.is_extended or not self.other_due
-        return self.is_extended and is_review
+        if self.is_extended and is_review:
+            return True
+        # A row may have a report in a column whose header isn't recognised.
+        is_line = self.item.row is None and not has_heading
+        is_name = not starts_with_verb(self.item.cells.text)
+        return is_line and is_name and self._is_shortened()
+
+    def _is_shortened(self) -> bool:
+        """Whether it has only some words of its owner's open action: "the chapter"."""
+        if self.item.is_done or self.item.is_cancelled:  # it is read as a report
+            return False
+        words = self._words - _CARRYING_ON
+        is_part = any(words <= each for each in self.candidate.wordings)
+        is_earlier = not (self.candidate.is_own or self.candidate.is_later)
+        is_pending = is_earlier and self.candidate.is_open
+        return bool(words) and is_part and is_pending and self.same_owner
 
     def _is_related(self) -> bool:
-        if self.score >= DUPLICATE_SCORE:
+        if self.score >= DUPLICATE_SCORE or self._is_shortened():
             return True
         if self.score >= RELATED_SCORE:
             return self.same_number or not self.other_owner

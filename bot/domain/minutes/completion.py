@@ -33,10 +33,11 @@ _RESULTS = {
     ),
     _SEND: "(?:went|gone) out",
 }
+_DID_IT = r"(?::| -) \w+ (?:did|has done) (?:it|them)"
 _NOT_NEEDED = "no longer (?:needed|required|relevant)|(?:is|are|was|were) dropped"
 _IS_DROPPED = re.compile(
     r"(?i)\W*we drop ([^,;]+)"
-    rf"|(.+?)(?:{_IS} (?:{_NOT_NEEDED})|(?::| -) we drop (?:it|this)\b)"
+    rf"|(.+?)(?:{_IS} (?:{_NOT_NEEDED})|(?::| -) (?:we drop (?:it|this)\b|dropped\W*$))"
 )
 _QUALIFIES_DROP = (
     f"{vocabulary.RESERVATION}|{vocabulary.HEDGE}|{signals.CHANGE}|unless|until|will"
@@ -251,7 +252,7 @@ def _states_result(clause: str, task: str) -> bool:
     """Whether a clause has only a task's words and its result: "The page is live"."""
     stated = re.fullmatch(
         r"(?i)\W*(?:(?:\w+ )?(?:has )?(?:finished|did) (.+?)(?: last \w+)?"
-        rf"|(?:both )?(.+?){_IS} (?:{results_of(task)})"
+        rf"|(?:both )?(.+?)(?:{_IS} (?:{results_of(task)})|{_DID_IT})"
         r"(?: (?:on|last) .+| as well| too)?)\W*",
         clause,
     )

@@ -48,6 +48,7 @@ _ENOUGH = 2
 _CONVINCING = 3
 _FOR_ALL = {Progress.OPEN, Progress.PROBABLY_DROPPED}
 _PROBABLE = {Progress.PROBABLY_DONE, Progress.PROBABLY_DROPPED}
+_OWNER_IN_LABEL = re.compile(r" \(([A-ZÀ-Þ][\w ]{1,40})\)(?=:| - )")
 _LABEL = re.compile(r"(\w+(?: \w+){1,3}): ")
 _SUBJECT = re.compile(r"the (\w+(?: \w+){0,2}?) (?:is|are|was|were|has|have) ")
 _OBJECT = re.compile(r"\w+ (?:the|an?|her|his|our) (?!rest|other|remain|last|miss)(.+)")
@@ -168,6 +169,9 @@ def _unless_linked(sentence: _Sentence, numbers: set[int]) -> _Sentence:
 
 
 def _without_speaker(report: str, key_of: Callable[[str], str]) -> str:
+    """Remove the member's name from "Anna: sent" and "Invitations (Anna): sent"."""
+    if (owner := _OWNER_IN_LABEL.search(report)) and key_of(owner[1]):
+        return report.replace(owner[0], "", 1)
     name, _, rest = report.partition(": ")
     return rest if rest and name.istitle() and key_of(name) else report
 

@@ -50,6 +50,7 @@ _NUMERIC_DAY = re.compile(
 _DASH = re.compile(
     r" (?:[-\u2013\u2014|→]|--?>|=>|--) |(?<=[.:,]) (?=[@A-Z])| (?=@\S+$)"
 )
+_SEPARATOR = re.compile(r"[\])]?[,;:\])] | [-\u2013/>] | [\[(]| (?=by |until )")
 _FIELD = (
     rf"(?:^|[(\[] ?| )(?:({vocabulary.OWNER})|({vocabulary.DUE})|{vocabulary.STATUS}) "
     r"?: ?"
@@ -122,6 +123,8 @@ class ActionReader:
             leading, text = self.people.leading(action.text)
             action = replace(action, text=text, owners=leading)
         action = self._with_tail(self._with_tail(action))
+        if not action.owners:
+            action = self._with_listed_owner(action)
         if action.due is None:
             action = self._with_due(action)
         rest = fold_aligned(action.text)
@@ -225,6 +228,24 @@ class ActionReader:
             return action
         shorter = replace(action, text=text[:start].rstrip(EDGES))
         return (self._with_details(shorter, details) if start else None) or action
+
+    def _with_listed_owner(self, action: ProposedAction) -> ProposedAction:
+        """Read a subject, an owner and a date in any order: "Flyer, Anna, 3 March"."""
+        parts = _SEPARATOR.split(action.text, maxsplit=3)
+        names = [part for part in parts if self.people.is_person(part)]
+        days = [part for part in parts if part not in names and self.due(part)]
+        tasks = [part for part in parts if part not in {*names, *days}]
+        if not len(names) == len(days) == len(tasks) == 1:
+            return action
+        if self.people.is_person(tasks[0].rpartition(" ")[2]):  # "Call Jo, Anna, 3 May"
+            return action
+        return replace(
+            action,
+            text=tasks[0],
+            owners=self.people.names(names[0]),
+            due=self.due(days[0]),
+            due_text=days[0],
+        )
 
     def _with_details(
         self, action: ProposedAction, details: str, *, is_certain: bool = False

@@ -37,6 +37,7 @@ _AND_I = re.compile(r"(?<= and )I(?: will|['\u2019]ll)(?= )")
 _ME = re.compile(r"(?<=[a-z] )me(?![\w-])")
 _MYSELF = re.compile(r"(?:^|(?<=, )|(?<= and ))(?:[Mm]e|[Mm]yself)(?=$|, | and )")
 _EMPLOYER = re.compile(r" from (?:the )?[\w-]+(?: [\w-]+){,2}$")
+_FIELD_END = re.compile(r", (?![A-Z])| [-\u2013(]| by ")
 _MAX_NAME_WORDS = 5
 
 
@@ -224,6 +225,8 @@ class NameRecogniser:
         """Whether the words before a colon are a title, as in "Budget: ask (Anna)"."""
         if self.is_person(head):
             return False
+        if self.is_person(_FIELD_END.split(rest)[0]):  # "Flyer - Anna - 3 March"
+            return True
         if (bracket := TAIL.search(head)) and self.is_person(bracket[1]):
             return not self.is_known(head[: bracket.start()].strip())
         tail = TAIL.search(rest)

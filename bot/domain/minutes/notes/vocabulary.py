@@ -41,7 +41,7 @@ DECISION = _any("""decisions?, decided, resolved, resolutions?, agreed, agreemen
 
 # List headings, and the filler words allowed around them: "Summary of new actions".
 ACTIONS = _any(f"""{ACTION}, {WEAK_ACTION}, ai'?s, homework, assignments, follow up,
-    still to (?:do|arrange), happens next,
+    still to (?:do|arrange), happens next, who does what,
     suites? a donner, d'actions?, nachsten schritte, ma(?:ss|ß)nahmen, pendenzen,
     weiteres vorgehen, arbeitsauftrage, folgeaufgaben, aufgabenverteilung, actielijst,
     actiepuntenlijst, (?:vervolg)?taken, vervolgstappen, volgende stappen,
