@@ -196,6 +196,8 @@ class Comparison:
         self.item = item
         self.candidate = candidate
         self._words = words
+        # "Get quotes (Website)" is not the "Get quotes" under another heading.
+        self._has_heading = candidate.copies[0].title.endswith(")")
         wordings = candidate.wordings
         self.score = max((similarity(words, each) for each in wordings), default=0)
         self.is_extended = any(words <= each or each <= words for each in wordings)
@@ -224,6 +226,16 @@ class Comparison:
         is_same = self.score == 1 and self.same_scope
         is_known = self.same_number or self.same_owner or self.same_due
         return self.item.row is not None and is_same and is_known
+
+    @property
+    def is_short_name(self) -> bool:
+        """Whether it is a line such as "Anna: nurse interviews" for her open action."""
+        # A row may have a report in a column whose header isn't recognised.
+        if self.item.row is not None or self._has_heading or self.score == 1:
+            return False
+        is_telling = self.is_report or self.score >= DUPLICATE_SCORE
+        is_name = not starts_with_verb(self.item.cells.text)
+        return is_telling and is_name and self._is_shortened()
 
     @property
     def rank(self) -> tuple[float, ...]:
@@ -265,29 +277,20 @@ class Comparison:
         return Fit.YES
 
     def _has_same_wording(self) -> bool:
-        if self.score == 1:
+        if self.score == 1 or self.is_short_name:
             return True
         if self.score < DUPLICATE_SCORE:
             is_rest_same = self.same_number and self.same_owner and self.same_due
             return self.score >= RELATED_SCORE and is_rest_same
         if self.other_number:
             return False
-        # "Get quotes (Website)" is not the "Get quotes" under another heading.
-        has_heading = self.candidate.copies[0].title.endswith(")")
-        is_review = self.is_report and not (has_heading and self.item.agenda_item)
+        is_review = self.is_report and not (self._has_heading and self.item.agenda_item)
         if self.same_number or self.candidate.is_own:
             return self.is_extended or not self.other_due
-        if self.is_extended and is_review:
-            return True
-        # A row may have a report in a column whose header isn't recognised.
-        is_line = self.item.row is None and not has_heading
-        is_name = not starts_with_verb(self.item.cells.text)
-        return is_line and is_name and self._is_shortened()
+        return self.is_extended and is_review
 
     def _is_shortened(self) -> bool:
         """Whether it has only some words of its owner's open action: "the chapter"."""
-        if self.item.is_done or self.item.is_cancelled:  # it is read as a report
-            return False
         words = self._words - _CARRYING_ON
         is_part = any(words <= each for each in self.candidate.wordings)
         is_earlier = not (self.candidate.is_own or self.candidate.is_later)
@@ -295,7 +298,9 @@ class Comparison:
         return bool(words) and is_part and is_pending and self.same_owner
 
     def _is_related(self) -> bool:
-        if self.score >= DUPLICATE_SCORE or self._is_shortened():
+        if self.score >= DUPLICATE_SCORE:
+            return True
+        if self._is_shortened() and not self.item.is_done:
             return True
         if self.score >= RELATED_SCORE:
             return self.same_number or not self.other_owner

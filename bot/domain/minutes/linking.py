@@ -135,6 +135,7 @@ def _doubts(
             is_as_good = each.rank == best.rank or (
                 best.candidate.has_lapsed and each.same_number
             )
+            is_as_good |= best.is_short_name and each.is_short_name
             is_doubt = not rival and is_as_good and each is not best
             is_doubt = is_doubt and each.candidate.is_open
         elif rival:  # the notes may list one action twice: in a review, and as a task

@@ -29,6 +29,7 @@ def read(line, heading="Actions"):
         "Flyer; Piet; 20 March",
         "Flyer / Piet / 20 March",
         "Flyer [Piet] 20 March",
+        "Flyer (owner Piet, due March 20th)",
         "Flyer (Piet), 20 March",
         "20 March - Piet - flyer",
     ],
@@ -59,6 +60,10 @@ def test_name_in_a_list_of_other_things_is_not_the_owner(line):
 
 def test_outsider_can_own_a_task_that_starts_with_a_member():
     assert read("Jo: Piet, Anna and I need the list")[1] == ("Jo",)
+
+
+def test_list_of_subjects_starts_with_a_capital():
+    assert read("Piet: flyer, poster")[0] == "Flyer, poster"
 
 
 def test_who_does_what_heads_a_list_of_actions():

@@ -53,7 +53,7 @@ def test_other_work_on_the_same_subject_is_new(group):
     ):
         item = item_of(group, line)
         assert item.selected
-        assert not (item.numbers or item.choices), line
+        assert (item.numbers, item.choices) == ((), {}), line
 
 
 def test_short_name_of_a_finished_action_is_a_new_task(group):
@@ -79,7 +79,26 @@ def test_row_with_a_short_name_and_a_status_is_still_a_report(group):
     assert (offer.numbers, offer.is_cancelled) == ((2,), True)
 
 
-def test_dropped_action_is_offered_once(group):
-    draft = group.preview(2, "Actions\n- Invitations (Anna): dropped").draft
+def test_one_word_with_its_owner_and_a_status_closes_the_action(group):
+    lines = (
+        "- Chapter: Piet, done\n- Invitations (Anna): dropped\n- Nurses - Piet - done"
+    )
 
-    assert not any(item.choices for item in draft.items)
+    group.save(2, f"Actions from last time\n{lines}")
+
+    assert group.statuses() == ["done", "open", "cancelled"]
+    assert group.actions()[0].title == "Write the chapter on barriers"
+
+
+def test_one_word_in_a_list_of_earlier_actions_sets_a_new_date(group):
+    group.save(2, "Actions from last time\n- Invitations - Anna - 1 March")
+
+    assert [str(action.due_on) for action in group.actions()[2:]] == ["2027-03-01"]
+
+
+def test_word_that_fits_two_of_an_owners_actions_closes_neither(group):
+    group.save(2, "Action: Piet to proofread the chapter on costs")
+
+    group.save(3, "Actions from last time\n- Chapter: Piet, done")
+
+    assert set(group.statuses()) == {"open"}

@@ -51,6 +51,7 @@ _DASH = re.compile(
     r" (?:[-\u2013\u2014|→]|--?>|=>|--) |(?<=[.:,]) (?=[@A-Z])| (?=@\S+$)"
 )
 _SEPARATOR = re.compile(r"[\])]?[,;:\])] | [-\u2013/>] | [\[(]| (?=by |until )")
+_OWNER_LABEL = re.compile(r"^(?:owner|responsible|lead) ")
 _FIELD = (
     rf"(?:^|[(\[] ?| )(?:({vocabulary.OWNER})|({vocabulary.DUE})|{vocabulary.STATUS}) "
     r"?: ?"
@@ -122,9 +123,7 @@ class ActionReader:
         else:
             leading, text = self.people.leading(action.text)
             action = replace(action, text=text, owners=leading)
-        action = self._with_tail(self._with_tail(action))
-        if not action.owners:
-            action = self._with_listed_owner(action)
+        action = self._with_listed_owner(self._with_tail(self._with_tail(action)))
         if action.due is None:
             action = self._with_due(action)
         rest = fold_aligned(action.text)
@@ -231,6 +230,8 @@ class ActionReader:
 
     def _with_listed_owner(self, action: ProposedAction) -> ProposedAction:
         """Read a subject, an owner and a date in any order: "Flyer, Anna, 3 March"."""
+        if action.owners:
+            return action
         parts = _SEPARATOR.split(action.text, maxsplit=3)
         names = [part for part in parts if self.people.is_person(part)]
         days = [part for part in parts if part not in names and self.due(part)]
@@ -260,7 +261,7 @@ class ActionReader:
         if reading and due:
             details = details.replace(reading.words, "")
             action = replace(action, due_text=reading.words)
-        owners = self.people.names(details, is_certain=is_certain)
+        owners = self.people.names(_OWNER_LABEL.sub("", details), is_certain=is_certain)
         return replace(action, owners=owners, due=due or action.due) if owners else None
 
     def _with_due(self, action: ProposedAction) -> ProposedAction:
@@ -348,7 +349,7 @@ def carried_by_number(text: str) -> list[ProposedAction]:
 def as_sentence(text: str) -> str:
     """Strip stray punctuation from the text and capitalise it."""
     text = strip_edges(text[:MAX_ITEM_LENGTH]).removesuffix(".")
-    first = text.partition(" ")[0]
+    first = text.partition(" ")[0].removesuffix(",")
     return text[0].upper() + text[1:] if first.isalpha() and first.islower() else text
 
 
