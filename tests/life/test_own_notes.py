@@ -196,7 +196,9 @@ def test_agenda_counts_a_task_for_all_clusters_once(chair):
     ("label", "due"), [("Save this too", "2026-12-15"), ("Leave it out", "2026-11-23")]
 )
 def test_save_asks_once_about_an_unanswered_postponement(chair, label, due):
-    chair.type(f"/meeting minutes {NOTES}\nThe room is postponed, maybe to 15 December.")
+    chair.type(
+        f"/meeting minutes {NOTES}\nThe room is postponed, maybe to 15 December."
+    )
     assert "now due on 15 December" in press(chair, "Save and post minutes").last.reply
 
     assert "have been posted" in chair.press(label).last.reply

@@ -4,6 +4,8 @@ import pytest
 
 from support.meetings.monthly_minutes import after_first_minutes, table
 
+pytestmark = pytest.mark.extended
+
 ROWS = (
     "1 | Write the chapter on barriers | Piet | 1 February 2027 | Open",
     "2 | Interview two night nurses | Anna Tamm | 1 February 2027 | Open",
@@ -21,6 +23,7 @@ def item_of(group, line):
     return item
 
 
+@pytest.mark.essential
 def test_owners_short_name_for_an_action_sets_its_new_date(group):
     lines = "- Anna: nurse interviews, 15 March\n- Piet: barriers chapter, 20 March"
 

@@ -9,6 +9,8 @@ from bot.services.actions import commands as action_commands
 
 from support.meetings.monthly_minutes import after_first_minutes, owner_of, shown, table
 
+pytestmark = pytest.mark.extended
+
 ROWS = (
     "1 | Make the registration page | Piet | 1 February 2027 | Open",
     "2 | Book the room | Anna Tamm | 1 February 2027 | Open",
@@ -27,6 +29,7 @@ def page_of(group):
     return owner_of(page), page.due_on, page.status
 
 
+@pytest.mark.essential
 def test_plain_change_is_saved_without_a_question(group):
     text = f"{PRESENT}Registration page: Anna takes it over, new deadline 1 March."
     view = group.preview(2, text)

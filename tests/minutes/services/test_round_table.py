@@ -6,6 +6,8 @@ from templates.minutes.markdown import notes_to_markdown
 
 from support.meetings.monthly_minutes import after_first_minutes, owner_of, table
 
+pytestmark = pytest.mark.extended
+
 ROWS = (
     "1 | Write the chapter on barriers | Piet | 1 February 2027 | Open",
     "2 | Interview two night nurses | Anna Tamm | 1 February 2027 | Open",
@@ -27,6 +29,7 @@ def closed_by(group, text):
     return [item.numbers[0] for item in items if item.selected and item.is_done]
 
 
+@pytest.mark.essential
 def test_plain_report_after_a_name_starts_ticked(group):
     cases = {
         "Piet: chapter on barriers is finished and in the shared folder.": 1,

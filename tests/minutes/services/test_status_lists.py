@@ -8,6 +8,8 @@ from bot.services.minutes.notes import answers
 
 from support.meetings.monthly_minutes import after_first_minutes, owner_of, table
 
+pytestmark = pytest.mark.extended
+
 ROWS = (
     "1 | Draft the table of contents for the guide | Piet | 1 February 2027 | Open",
     "2 | Collect 5 tenders from Irish hospitals | Anna Tamm | 1 February 2027 | Open",
@@ -108,7 +110,6 @@ def save_accepting_all(group, text):
     group.confirm(view)
 
 
-@pytest.mark.extended
 @pytest.mark.parametrize("layout", LAYOUTS)
 def test_each_layout_changes_the_actions_and_adds_nothing(group, layout):
     save_accepting_all(group, LAYOUTS[layout])
@@ -119,7 +120,6 @@ def test_each_layout_changes_the_actions_and_adds_nothing(group, layout):
     assert [action.title for action in group.actions()] == TITLES
 
 
-@pytest.mark.extended
 @pytest.mark.parametrize("layout", LAYOUTS)
 def test_resending_a_layout_changes_nothing(group, layout):
     save_accepting_all(group, LAYOUTS[layout])
@@ -130,6 +130,7 @@ def test_resending_a_layout_changes_nothing(group, layout):
     assert group.actions()[1].due_on == date(2027, 3, 1)
 
 
+@pytest.mark.essential
 def test_status_row_leaves_no_copy_or_warning_in_the_preview(group):
     for layout in ("status column", "in a review"):
         items = group.preview(2, LAYOUTS[layout]).draft.items
