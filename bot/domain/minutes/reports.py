@@ -262,9 +262,12 @@ def _without_tasks_of(
     clauses: Sequence[str], clause: str, items: Sequence[NotesItem]
 ) -> list[NotesItem]:
     """Leave out the items that another clause has word for word, and this one not."""
-    elsewhere = (i for i in items if any(i.text.lower() in c.lower() for c in clauses))
-    others = [item for item in elsewhere if item.text.lower() not in clause.lower()]
-    return [item for item in items if item not in others]
+
+    def is_elsewhere(item: NotesItem) -> bool:
+        sources = [each for each in clauses if item.text.lower() in each.lower()]
+        return bool(sources) and clause not in sources
+
+    return [item for item in items if not is_elsewhere(item)]
 
 
 def _clauses_of(sentence: str) -> list[str]:

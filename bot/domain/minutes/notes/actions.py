@@ -50,8 +50,9 @@ _NUMERIC_DAY = re.compile(
 _DASH = re.compile(
     r" (?:[-\u2013\u2014|→]|--?>|=>|--) |(?<=[.:,]) (?=[@A-Z])| (?=@\S+$)"
 )
+# Between the parts of "Flyer, Anna, 3 March", "Flyer (Anna) by 3 March" and the like.
 _SEPARATOR = re.compile(r"[\])]?[,;:\])] | [-\u2013/>] | [\[(]| (?=by |until )")
-_OWNER_LABEL = re.compile(r"^(?:owner|responsible|lead) ")
+_OWNER_LABEL = rf"^{vocabulary.OWNER} "
 _FIELD = (
     rf"(?:^|[(\[] ?| )(?:({vocabulary.OWNER})|({vocabulary.DUE})|{vocabulary.STATUS}) "
     r"?: ?"
@@ -261,7 +262,8 @@ class ActionReader:
         if reading and due:
             details = details.replace(reading.words, "")
             action = replace(action, due_text=reading.words)
-        owners = self.people.names(_OWNER_LABEL.sub("", details), is_certain=is_certain)
+        details = pattern(_OWNER_LABEL).sub("", details)
+        owners = self.people.names(details, is_certain=is_certain)
         return replace(action, owners=owners, due=due or action.due) if owners else None
 
     def _with_due(self, action: ProposedAction) -> ProposedAction:

@@ -112,11 +112,12 @@ NOT_A_ROLL = _any(r"""next, last, previous, will, to present, presente par, expe
     new, late(?:ness)?, absence of, workshop, event, survey, training, speakers?,
     candida\w+, elect(?:ed|ions?), nomin\w+, prochaine?, nachste[nr]?,
     volgende vergadering, proxima""")
+COULD_NOT_COME = r"(?:(?:could|can) ?n.?.t|can.t) (?:attend|join|come|make it)"
 # Someone who is only listed as away has sent no apologies.
-EXCUSED = r"(?<!without )(?<!no )(?<!no[nt] )(?<!nicht )" + _any(r"""app?olog\w+,
+EXCUSED = r"(?<!without )(?<!no )(?<!no[nt] )(?<!nicht )" + _any(rf"""app?olog\w+,
     regrets, excus\w+, entschuldigte?, met \w+, m\.?k, afgemeld, justificad\w+,
     verontschuldigd, verhinderd, afmeldingen, disculpas, apols,
-    (?:(?:could|can) ?n.?.t|can.t|unable to) (?:attend|join|come|make it)""")
+    {COULD_NOT_COME}, unable to (?:attend|join|come|make it)""")
 ATTENDANCE_FILLERS = _any("""list, view, of, the, meeting, members?, board, committee,
     voting, non-voting, others?, also, staff, directors, people, were, for, absence,
     received, from, with, online, in person, remote(?:ly)?, liste, des, etaient, sont,

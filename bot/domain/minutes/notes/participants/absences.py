@@ -8,10 +8,10 @@ from bot.domain.minutes.notes.participants.attendees import MAX_LIST_LENGTH, par
 from bot.domain.minutes.notes.phrases import any_of
 from bot.domain.minutes.notes.vocabulary import mentions
 
-_AWAY = any_of(r"""(?:off )?sick, ill, unwell, away, travel+ing, sorry, declined,
+_AWAY = any_of(rf"""(?:off )?sick, ill, unwell, away, travel+ing, sorry, declined,
     on (?:\w+ )?(?:holidays?|leave|vacation), apologi[sz]e[ds], no.show, missing,
     not(?: there| here| present)?(?=[.,;)]|$),
-    (?:(?:did|could|can) ?n.?.t|can.t) (?:attend|join|come|make it)""")
+    {vocabulary.COULD_NOT_COME}, did ?n.?.t (?:attend|join|come|make it)""")
 _REASON = rf"(?:{_AWAY}|\({_AWAY}(?:, {_AWAY})?\))"
 _REASONS = rf"{_REASON}(?:,? {_REASON})?(?=[.,;)]| \(|$)"
 _NAME = r"(?!and |but )[^\W\d][\w'-]*(?: (?!and |was |is |but )\w[\w'-]*){,3}?"
