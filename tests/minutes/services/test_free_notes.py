@@ -36,9 +36,9 @@ LIMITS = {
         "new owner": 6,
     },
     "unseen": {
-        "whole meeting": 34,
+        "whole meeting": 33,
         "done": 18,
-        "task": 12,
+        "task": 10,
         "extra": 11,
         "dropped": 5,
         "decision": 5,
