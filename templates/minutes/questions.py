@@ -70,9 +70,8 @@ def item_question(view: NotesPreview, item: NotesItem) -> str:
                 title += f" · {preview_items.names(view, item.outcome.owners)}"
             return _asking(f"Who is {_quoted(item.written)}?", title)
         case Question.OWNER:
-            return _asking(
-                "Who will do this?", f"{_quoted(item.entry)}\n{item.warning}".strip()
-            )
+            written = _quoted(item.entry or item.text)
+            return _asking("Who will do this?", f"{written}\n{item.warning}".strip())
         case Question.DUE | Question.NEW_DUE | Question.NEW_OWNER:
             question, written = _about_cell(view, item)
             return _asking(question, f"{title}: {_quoted(written)}")

@@ -86,6 +86,8 @@ def link_by_hand(item: NotesItem, number: int | None, history: History) -> Notes
     for candidate in candidates_of(history):
         if number in candidate.numbers:
             item = _link(item, candidate, history)
+    if item.numbers and not item.written:
+        item = item.without_question(Question.OWNER)
     return next(_adopt([item], history)) if is_answer else item
 
 

@@ -36,7 +36,8 @@ _HINTED_FIELDS = {Question.NEW_DUE: "due", Question.NEW_OWNER: "owners"}
 def with_questions(item: NotesItem, answers: Answers) -> NotesItem:
     """Return an item with the earlier answers applied, and the remaining questions."""
     item = replace(item, questions=tuple(_questions(item)))
-    if Question.OWNER in item.questions and not (item.written or item.numbers):
+    is_unowned = Question.OWNER in item.questions and not (item.written or item.numbers)
+    if is_unowned and item.entry:
         item = replace(item, selected=False)  # it may be only a remark
     if item.comment and any(
         Answer.YES in answers.get(_key(item, each), ()) for each in _HINTED_FIELDS
@@ -59,9 +60,9 @@ def _questions(item: NotesItem) -> Iterator[Question]:
     if not item.is_editable:
         return
     is_task = not (item.is_decision or item.is_done or item.closed_as)
-    is_unowned = item.entry and not (item.outcome.owners or item.numbers)
-    is_unknown = item.unknown_owner and (item.entry or item.selected)
-    needs_owner = is_task and (is_unowned or is_unknown) and not item.newcomers
+    is_unowned = item.unknown_owner or not (item.outcome.owners or item.numbers)
+    is_wanted = is_task and (item.entry or item.selected)
+    needs_owner = is_wanted and is_unowned and not item.newcomers
     if item.entry and not (item.selected or item.is_unchanged or needs_owner):
         yield Question.RECORD
     for question, name in _HINTED_FIELDS.items():

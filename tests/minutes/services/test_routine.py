@@ -847,3 +847,20 @@ def test_task_to_ask_someone_keeps_its_subject(group):
     (item,) = group.preview(2, f"Present: Anna\n\n{notes}").draft.items
 
     assert item.text == "Ask their lawyer (GDPR for wound photos)"
+
+
+def test_new_task_without_an_owner_raises_a_question(group):
+    view = group.preview(2, f"{NOTES}Actions\n- Update the website")
+
+    assert r"*Who will do this?*\n“Update the website”" in shown(view)
+    group.confirm(view)
+    assert group.actions()[-1].title == "Update the website"
+
+
+def test_answer_that_a_task_has_no_owner_yet_is_remembered(group):
+    text = f"{NOTES}Actions\n- Update the website"
+
+    group.confirm(group.reply(group.preview(2, text), "yes"))
+
+    resent = group.preview(2, f"{text}\n- Piet to order lunch")
+    assert "Who will do this?" not in shown(resent)

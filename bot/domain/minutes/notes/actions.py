@@ -4,14 +4,14 @@ import re
 from calendar import month_name
 from dataclasses import dataclass, replace
 from datetime import date
-from itertools import islice
+from itertools import accumulate, islice, pairwise, starmap
 
 from bot.domain.actions.drafts import with_marked_deadline
 from bot.domain.actions.numbers import format_numbers, listed_numbers
 from bot.domain.common import dates
 from bot.domain.common.folding import fold_aligned
 from bot.domain.common.personal_data.person_names import MAX_NAME, name_words
-from bot.domain.minutes.notes import loose, prose, statuses, vocabulary
+from bot.domain.minutes.notes import loose, prose, signals, statuses, terse, vocabulary
 from bot.domain.minutes.notes.duplicates import keywords
 from bot.domain.minutes.notes.models import MAX_ITEM_LENGTH, MAX_ITEMS, ProposedAction
 from bot.domain.minutes.notes.people import (
@@ -33,16 +33,15 @@ _NUMBERING = re.compile(
 _CLAUSE_END = re.compile(
     r"(?:;|(?<=[\w)]{2})(?<!\b[DM]r)\.|(?<=\d)\.|(?P<weak>,? and|,)) (?=[A-ZÀ-Þ@\[])"
 )
-# After these, "Piet and Jo to ..." is the verb's object rather than a second owner.
-_TAKES_PEOPLE = re.compile(
-    r"\b(?:ask|remind|invite|tell|get|help|contact|with|for|allow|encourage|urge)\b"
-)
+_NEXT_STEP = re.compile(r"(?:[,;](?: and)?| and)(?: then| also)? ")
 _RAISED = rf"\b{vocabulary.RAISED}(?: on| am)?:? $"
 # That is when an action without a date is due.
 _BY_NEXT_MEETING = re.compile(
     r"(?:(?:,? (?:by|until|before)|,(?: for)?) (?:the )?next meeting"
     r"|, no (?:date|deadline)(?: yet)?)(?=[).]*$)"
 )
+_DEPENDENT = f"{vocabulary.REFERS_BACK}|{signals.CHANGE}|{vocabulary.HEDGE}|latest"
+_OPENS_REMARK = vocabulary.NOT_NAMES - vocabulary.ARTICLES
 _MAX_CLAUSES = 12
 _NUMERIC_DAY = re.compile(
     r"(?<![\d./-])(\d\d?)[./-](0?[1-9]|1[0-2])\b(?:[./-](?:20)?(\d\d)\b|\.)?"
@@ -50,8 +49,6 @@ _NUMERIC_DAY = re.compile(
 _DASH = re.compile(
     r" (?:[-\u2013\u2014|→]|--?>|=>|--) |(?<=[.:,]) (?=[@A-Z])| (?=@\S+$)"
 )
-# Between the parts of "Flyer, Anna, 3 March", "Flyer (Anna) by 3 March" and the like.
-_SEPARATOR = re.compile(r"[\])]?[,;:\])] | [-\u2013/>] | [\[(]| (?=by |until )")
 _OWNER_LABEL = rf"^{vocabulary.OWNER} "
 _FIELD = (
     rf"(?:^|[(\[] ?| )(?:({vocabulary.OWNER})|({vocabulary.DUE})|{vocabulary.STATUS}) "
@@ -124,7 +121,8 @@ class ActionReader:
         else:
             leading, text = self.people.leading(action.text)
             action = replace(action, text=text, owners=leading)
-        action = self._with_listed_owner(self._with_tail(self._with_tail(action)))
+        action = self._with_tail(self._with_tail(action))
+        action = terse.with_listed_owner(action, self.people, self.due)
         if action.due is None:
             action = self._with_due(action)
         rest = fold_aligned(action.text)
@@ -137,19 +135,20 @@ class ActionReader:
     def read_all(self, text: str, owners: tuple[str, ...] = ()) -> list[ProposedAction]:
         """Read an item that may hold several actions: "Anna to ask; Piet to answer"."""
         text = text[:MAX_ITEM_LENGTH]
-        actions = []
+        actions: list[ProposedAction] = []
         start = 0
         for end in islice(_CLAUSE_END.finditer(text), _MAX_CLAUSES):
-            first = self.read(text[start : end.start()], () if start else owners)
+            clause = text[start : end.start()]
+            first = self.read(clause, () if start else owners)
             # "Anna, Piet and Jo to ..." has no task before its first comma.
             is_action = first.owners and " " in first.text
             rest = text[end.end() :]
             if is_action and self._starts_action(
                 first, rest, is_weak=bool(end["weak"])
             ):
-                actions.append(first)
+                actions += self._read_steps(clause, () if start else owners)
                 start = end.end()
-        return [*actions, self.read(text[start:], () if start else owners)]
+        return actions + self._read_steps(text[start:], () if start else owners)
 
     def read_report(self, text: str) -> ProposedAction | None:
         """Read "A-13 Book a room - done", which has no marker; otherwise None."""
@@ -161,6 +160,21 @@ class ActionReader:
     def due(self, text: str) -> date | None:
         """Parse the due date in a cell or a labelled field."""
         return read_due(text, self.held_on)
+
+    def _read_steps(self, text: str, owners: tuple[str, ...]) -> list[ProposedAction]:
+        """Read "Anna: flyer by 3 March, poster by 9 March" as a task for each date."""
+        steps: list[ProposedAction] = []
+        start = 0
+        for gap in islice(_NEXT_STEP.finditer(text), _MAX_CLAUSES):
+            step = self.read(text[start : gap.start()], () if start else owners)
+            if _has_deadline(step):
+                steps.append(step)
+                start = gap.end()
+        if steps and steps[0].owners:
+            steps.append(self.read(text[start:]))
+            if all(starmap(_is_next_step, pairwise(steps))):
+                return list(accumulate(steps, _with_same_owners))
+        return [self.read(text, owners)]
 
     def _starts_action(
         self, first: ProposedAction, text: str, *, is_weak: bool
@@ -181,7 +195,7 @@ class ActionReader:
             return starts_with_verb(task) or (has_modal and is_known)
         is_complete = bool(first.due) or (
             starts_with_verb(first.text)
-            and not _TAKES_PEOPLE.search(fold_aligned(first.text))
+            and not vocabulary.mentions(vocabulary.TAKES_PEOPLE, first.text)
         )
         return has_modal and is_complete and (is_known or starts_with_verb(task))
 
@@ -228,26 +242,6 @@ class ActionReader:
             return action
         shorter = replace(action, text=text[:start].rstrip(EDGES))
         return (self._with_details(shorter, details) if start else None) or action
-
-    def _with_listed_owner(self, action: ProposedAction) -> ProposedAction:
-        """Read a subject, an owner and a date in any order: "Flyer, Anna, 3 March"."""
-        if action.owners:
-            return action
-        parts = _SEPARATOR.split(action.text, maxsplit=3)
-        names = [part for part in parts if self.people.is_person(part)]
-        days = [part for part in parts if part not in names and self.due(part)]
-        tasks = [part for part in parts if part not in {*names, *days}]
-        if not len(names) == len(days) == len(tasks) == 1:
-            return action
-        if self.people.is_person(tasks[0].rpartition(" ")[2]):  # "Call Jo, Anna, 3 May"
-            return action
-        return replace(
-            action,
-            text=tasks[0],
-            owners=self.people.names(names[0]),
-            due=self.due(days[0]),
-            due_text=days[0],
-        )
 
     def _with_details(
         self, action: ProposedAction, details: str, *, is_certain: bool = False
@@ -353,6 +347,24 @@ def as_sentence(text: str) -> str:
     text = strip_edges(text[:MAX_ITEM_LENGTH]).removesuffix(".")
     first = text.partition(" ")[0].removesuffix(",")
     return text[0].upper() + text[1:] if first.isalpha() and first.islower() else text
+
+
+def _has_deadline(action: ProposedAction) -> bool:
+    """Whether its date is when it is due, unlike that of "the fair on 3 March"."""
+    return bool(action.due and action.text) and action.due_text not in action.text
+
+
+def _is_next_step(first: ProposedAction, second: ProposedAction) -> bool:
+    """Whether the clause after a task is another task, and clear without it."""
+    verb = starts_with_verb(second.text)
+    is_remark = not verb and second.text.lower().partition(" ")[0] in _OPENS_REMARK
+    is_dependent = vocabulary.mentions(_DEPENDENT, second.text)
+    is_parallel = verb == starts_with_verb(first.text) or bool(second.owners)
+    return _has_deadline(second) and is_parallel and not (is_remark or is_dependent)
+
+
+def _with_same_owners(previous: ProposedAction, step: ProposedAction) -> ProposedAction:
+    return replace(step, owners=step.owners or previous.owners)
 
 
 def _without_label(text: str) -> str:

@@ -37,7 +37,7 @@ _AND_I = re.compile(r"(?<= and )I(?: will|['\u2019]ll)(?= )")
 _ME = re.compile(r"(?<=[a-z] )me(?![\w-])")
 _MYSELF = re.compile(r"(?:^|(?<=, )|(?<= and ))(?:[Mm]e|[Mm]yself)(?=$|, | and )")
 _EMPLOYER = re.compile(r" from (?:the )?[\w-]+(?: [\w-]+){,2}$")
-_FIELD_END = re.compile(r", (?![A-Z])| [-\u2013(]| by ")
+_FIELD_END = re.compile(r", (?![A-Z])| [-\u2013(]| by | \d| (?i:asap)")
 _MAX_NAME_WORDS = 5
 
 

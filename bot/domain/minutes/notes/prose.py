@@ -8,7 +8,7 @@ from itertools import chain, pairwise
 from bot.domain.common.folding import fold_aligned
 from bot.domain.common.sentences import sentence_spans
 from bot.domain.group.owners import means_everyone
-from bot.domain.minutes.notes import motions, vocabulary, vote_words
+from bot.domain.minutes.notes import motions, signals, vocabulary, vote_words
 from bot.domain.minutes.notes.people import NameRecogniser, starts_with_verb
 from bot.domain.minutes.notes.vocabulary import pattern
 
@@ -30,7 +30,7 @@ _GROUP_DECIDES = (
     r"(?:(?P<firm>(?:decided|resolved|voted|took the decision)"
     r" (?:to|not|that|on|against)"
     r"|approved|adopted|settled on)"
-    r"|agree[ds] (?:(?P<to>to|not to)|that|on)|(?<=we )agreed) (?P<rest>.+)"
+    r"|agree[ds]? (?:(?P<to>to|not to)|that|on)|(?<=we )agreed) (?P<rest>.+)"
 )
 _IMPERSONAL = (
     rf"\b(?:{vocabulary.IT_WAS_DECIDED}(?=,? \S+ \S)"
@@ -42,8 +42,10 @@ _IMPERSONAL = (
     r"|(?:^|so )we(?:'ll| will)? go (?:for|with)"
     r"|^also agreed(?= that| to)"
     rf"|^(?:so )?(?:agreed|decided)(?= (?:that|we) (?!.*\b{vocabulary.OPINION}\b))"
-    r"|(?<=\w - )(?:approved|agreed)(?=\.?$))\b"
+    r"|(?<=\w - )(?:approved|agreed)(?=\.?$)"
+    rf"|^(?!.*\b{vocabulary.OPINION}\b).+, (?:all )?agreed(?=\.?$))\b"
 )
+_NOT_FOR_THE_REGISTER = f"{vocabulary.OPINION}|{signals.HANDOVER}"
 _AGREED_OPINION = rf" (?:that )?(?:this|it) (?:(?:is|would be) )?{vocabulary.OPINION}\b"
 _ASSIGNS = re.compile(
     r" (?:(?:is going |volunteered )?to|will)"
@@ -107,7 +109,6 @@ _WORK = re.compile(
 _NEW_WORK = f"(?!asked)(?:{vocabulary.UNDERTAKING})|please|promised|assigned|tasked"
 _NEXT_STEP = re.compile(r",? and (?P<owner>(?:[A-ZÀ-Þ]\w+ ){1,2})?(?=will )")
 _PROMISE = re.compile(r"(\w+) (?:was|is) [\w ,]+ s?he promised (?:\w+ ){0,3}?to (.+)")
-_REFERS_BACK = "it|its|them|their|this|these|those|him|her|one|again|rest|others?"
 _NO_PROGRESS = (
     "no (?:news|update|progress)|not (?:yet )?(?:done|finished|ready|started)"
 )
@@ -119,7 +120,6 @@ _NEW_TIME = re.compile(
 )
 _BULLET = re.compile(r"^[-*•◦>\s]*(?:(?:\d\d?(?:\.\d\d?)?[.)/]?|[a-z]\)) (?=[A-Z]))?")
 _ROW_OR_STRUCK = re.compile(r"[|~]|\w\t")
-_MODAL = r"\b(?:will|would|shall|should|must|stays?|remains?)\b"
 
 
 def split_statements(text: str) -> list[str]:
@@ -171,9 +171,7 @@ def _is_binding_agreement(match: re.Match[str]) -> bool:
     if match["to"]:
         return True
     # People also agree that something is so, which decides nothing.
-    if pattern(rf"\b{vocabulary.OPINION}\b").search(match["rest"]):
-        return False
-    return match["subject"] != "we" or bool(pattern(_MODAL).search(match["rest"]))
+    return not vocabulary.mentions(_NOT_FOR_THE_REGISTER, match["rest"])
 
 
 def is_undecided(sentence: str) -> bool:
@@ -278,7 +276,7 @@ def without_report(text: str, people: NameRecogniser) -> str:
         return text
     task = text[step.end() :]
     has_topic = work.start("subject") > 0
-    if has_topic or vocabulary.mentions(_REFERS_BACK, task):
+    if has_topic or vocabulary.mentions(vocabulary.REFERS_BACK, task):
         return text
     return f"{step['owner'] or work['subject']}{task}"
 

@@ -334,9 +334,16 @@ PROCEDURAL = _any("""(?:approved|adopted) the (?:[a-z']+ )?(?:minutes|agenda),
     (?:last|previous) (?:meeting|time|month|year), to (?:reconvene|meet again), to
     (?:further )?(?:discuss|revisit|explore|consider|think|investigate|look|follow up),
     to continue (?:the |this )?discuss[a-z]+""")
-OPINION = _any("""importan(?:t|ce), value, needs?, good, best, better, useful,
-    difficult, challeng[a-z]+, might, could, may, seems?, was, were, interesting,
-    valuable, beneficial, crucial""")
+OPINION = _any(r"""importan(?:t|ce), value, needs?, (?:good|best)(?! practice), better,
+    useful, difficult, challeng[a-z]+, might, could, seems?, was, were, interesting,
+    (?<!\d )(?<!in )(?<!of )(?<!by )(?<!the )may(?= [a-z]), valuable, beneficial,
+    crucial, matters?, too \w+, nothing,
+    (?:is|are|remains?) (?:\w+ ){0,3}(?:problem|issue|barrier|risk|success|hard|key)""")
+# After these, a name is the verb's object rather than an owner.
+TAKES_PEOPLE = _any("""ask, remind, invite, tell, get, help, contact, with, for, allow,
+    encourage, urge, thank""")
+REFERS_BACK = _any("""it, its, them, their, this, these, those, him, her, one, again,
+    rest, others?""")
 # What follows "will" in a sentence that gives no one anything to do.
 NOT_A_TASK = _any("""(?:probably |also |unfortunately )?(?:be(?! responsible| in charge|
     (?!travell?ing|leaving|retiring|missing)[a-z]+ing)|not|no longer|miss|retire),

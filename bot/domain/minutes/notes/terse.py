@@ -1,0 +1,45 @@
+"""Read an entry that is only a subject, an owner and a date, in any order."""
+
+import re
+from collections.abc import Callable, Iterator
+from dataclasses import replace
+from datetime import date
+
+from bot.domain.minutes.notes.models import ProposedAction
+from bot.domain.minutes.notes.people import NameRecogniser
+from bot.domain.minutes.notes.vocabulary import TAKES_PEOPLE, mentions
+
+# Between the parts of "Flyer, Anna, 3 March", "Flyer (Anna) by 3 March" and the like.
+_SEPARATOR = re.compile(r"[\])]?[,;:\])] | [-\u2013/>] | [\[(]| (?=by |until )")
+_OWNER_THEN_DATE = re.compile(r"(\D+) (\d.*|(?i:asap))")
+
+
+def with_listed_owner(
+    action: ProposedAction,
+    people: NameRecogniser,
+    read_due: Callable[[str], date | None],
+) -> ProposedAction:
+    """Read "Flyer, Anna, 3 March"; return any other action as it is."""
+    parts = list(_parts(action.text, people))
+    names = [part for part in parts if people.is_person(part)]
+    days = [part for part in parts if part not in names and read_due(part)]
+    tasks = [p for p in parts if p not in {*names, *days} and p.lower() != "asap"]
+    if not len(names) == len(tasks) == 1 or days[1:]:
+        return action
+    task = tasks[0]
+    owners = people.names(names[0])
+    if action.owners not in {(), owners}:
+        return action
+    if people.is_person(task.rpartition(" ")[2]):  # "Call Jo, Anna, 3 May"
+        return action
+    if days:
+        action = replace(action, due=read_due(days[0]), due_text=days[0])
+    elif action.text == f"{task}, {names[0]}" and mentions(TAKES_PEOPLE, task):
+        return action
+    return replace(action, text=task, owners=owners)
+
+
+def _parts(text: str, people: NameRecogniser) -> Iterator[str]:
+    for part in _SEPARATOR.split(text, maxsplit=3):
+        both = _OWNER_THEN_DATE.fullmatch(part)
+        yield from both.groups() if both and people.is_person(both[1]) else [part]
