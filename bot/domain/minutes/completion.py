@@ -3,6 +3,7 @@
 import re
 from enum import Enum, auto
 
+from bot.domain.common.folding import fold_aligned
 from bot.domain.minutes.notes import signals, vocabulary
 from bot.domain.minutes.notes.duplicates import keywords
 from bot.domain.minutes.notes.loose import may_decide
@@ -56,6 +57,8 @@ _QUANTITY = re.compile(
     r"(?<!all )\b(?i:\d+|one|two|three|four|five|six|seven|eight|most|several|few)"
     r"(?= [a-z])(?! day| week| month| eur)"
 )
+_FEW = r"\d|one|two|three|four|five|six"
+_FRACTION = rf"so far|\d+(?= ?%)|({_FEW}) (?:out )?of (?:the )?(?!\1)(?:{_FEW})"
 _IN_PLACE = any_of("""in(?! on| the middle| touch| contact| charge), out, up, through,
     available, working(?! on)""")
 _OUTCOME = any_of(rf"""{signals.PAST}, {vocabulary.DONE}, ready, live, online, ok,
@@ -119,6 +122,13 @@ def states_progress(text: str) -> bool:
     """Whether a text says how something stands, unlike a heading or an instruction."""
     words = f"{_OUTCOME}|{_UNFINISHED}|{_SETBACK}|{signals.CALLED_OFF}"
     return mentions(words, text) or signals.is_doubtful(text)
+
+
+def subject_of(report: str) -> str:
+    """Return the words of a report before its outcome."""
+    words = vocabulary.pattern(rf"\b(?:{_OUTCOME}|{signals.CALLED_OFF})\b")
+    outcome = words.search(fold_aligned(report))
+    return report[: outcome.start()] if outcome else report
 
 
 def progress_of(report: str, task: str, *, is_listed: bool) -> Progress:
@@ -284,7 +294,7 @@ def _is_partial(sentence: str, task: str) -> bool:
     parts = {*_DIGITS.findall(task)}
     named = parts.intersection(_DIGITS.findall(sentence))
     lacks_part = bool(named) and named != parts
-    return differs or lacks_part or mentions(r"so far|\d+(?= ?%)", sentence)
+    return differs or lacks_part or mentions(_FRACTION, sentence)
 
 
 def _quantities(text: str) -> set[str]:

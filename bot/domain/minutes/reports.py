@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from functools import partial
 from itertools import islice, takewhile
 
+from bot.domain.minutes import citations
 from bot.domain.minutes.approvals import Approval, only_approves_minutes
 from bot.domain.minutes.completion import (
     Progress,
@@ -46,6 +47,8 @@ _TOPIC = 2
 _ENOUGH = 2
 # With less than this, a sentence may well be about something else.
 _CONVINCING = 3
+# An action's number outranks any other evidence.
+_NUMBER = 100
 _FOR_ALL = {Progress.OPEN, Progress.PROBABLY_DROPPED}
 _PROBABLE = {Progress.PROBABLY_DONE, Progress.PROBABLY_DROPPED}
 _OWNER_IN_LABEL = re.compile(r" \(([A-ZÀ-Þ][\w ]{1,40})\)(?=:| - )")
@@ -56,6 +59,7 @@ _NEXT_SUBJECT = re.compile(
     r"(?<=,) (?=and the |(?:and|but|while) [A-ZÀ-Þ]\w)"
     rf"| (?=(?:and|but|while) [A-ZÀ-Þ]\w+ (?:has|is|still|{signals.PAST})\b)"
 )
+_NEXT_NUMBER = re.compile(r"(?<=[,;])(?<!A-\d,)(?<!A-\d\d,) (?=(?:and )?A-\d)")
 _TOPIC_END = re.compile(r"[:,] | ->? ")
 # Dates and numbers say nothing about the subject, and "not" has the stem of "note".
 _NO_SUBJECT = re.compile(
@@ -79,7 +83,8 @@ _CONTINUATION = re.compile(
 class Report:
     """What notes say about an action, and the ``items`` that were read from that.
 
-    Unless it ``is_convincing``, the text may be about something else.
+    Unless it ``is_convincing``, the text may be about something else. ``is_cited``
+    means that it gives the action's number.
     """
 
     action: NotesItem
@@ -87,6 +92,7 @@ class Report:
     progress: Progress
     items: tuple[NotesItem, ...]
     is_convincing: bool = False
+    is_cited: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False)
@@ -99,6 +105,7 @@ class _Sentence:
     is_other_business: bool
     is_change: bool
     has_status: bool
+    cited: frozenset[int] = frozenset()
 
 
 _Passage = Sequence[_Sentence]
@@ -122,18 +129,22 @@ def find_reports(
     actions: Sequence[NotesItem],
     items: Sequence[NotesItem],
     key_of: Callable[[str], str],
+    *,
+    reads_numbers: bool = True,
 ) -> Iterator[Report]:
     """Yield at most one report for each action.
 
     ``items`` have been read from the same text, and ``key_of`` finds a member by name.
+    Unless it ``reads_numbers``, "A-2" may be the secretariat's number for any action.
     """
     lines = report_lines(text, partial(_names_any, actions))
     numbers = {number for action in actions for number in action.numbers}
-    passages = [
-        passage
+    citable = actions if reads_numbers else ()
+    sentences = (
+        [_with_citation(_unless_linked(each, numbers), citable) for each in line]
         for line in _read_lines(lines, items, key_of)
-        for passage in _passages([_unless_linked(each, numbers) for each in line])
-    ]
+    )
+    passages = [passage for line in sentences for passage in _passages(line)]
     found = _assign(passages, actions)
     starts = [passage[0] for _, passage in found]
     for action, (first, *rest) in found:
@@ -142,15 +153,20 @@ def find_reports(
         words = " ".join(each.text for each in own)
         read = tuple(item for each in own for item in each.items)
         said = _without_speaker(words, key_of)
-        progress = progress_of(said, action.outcome.text, is_listed=bool(read))
+        is_cited = bool(first.cited)
+        if is_cited:
+            said = citations.with_title(said, action.outcome.text)
+        is_listed = bool(read) or is_cited
+        progress = progress_of(said, action.outcome.text, is_listed=is_listed)
         is_ticked = any(item.is_done and not item.is_cancelled for item in read)
         if is_ticked and progress is Progress.OPEN and not is_unfinished(words):
             progress = Progress.PROBABLY_DONE
         # A report on a task for all clusters may be about only one of them.
         is_shared = action.is_copy and progress not in _FOR_ALL
         is_guess = progress in _PROBABLE or only_looks_ahead(words)
-        is_convincing = _evidence(action, own) >= _CONVINCING
-        if is_shared or (is_guess and not is_convincing) or starts.count(first) > 1:
+        is_convincing = is_cited or _evidence(action, own) >= _CONVINCING
+        is_ambiguous = starts.count(first) > 1 and not is_cited
+        if is_shared or (is_guess and not is_convincing) or is_ambiguous:
             progress = Progress.UNCLEAR
         yield Report(
             action=action,
@@ -158,6 +174,7 @@ def find_reports(
             progress=progress,
             items=read,
             is_convincing=is_convincing,
+            is_cited=is_cited,
         )
 
 
@@ -166,6 +183,27 @@ def _unless_linked(sentence: _Sentence, numbers: set[int]) -> _Sentence:
     linked = {n for item in sentence.items if item.selected for n in item.numbers}
     is_other = bool(linked) and linked.isdisjoint(numbers)
     return replace(sentence, is_other_business=True) if is_other else sentence
+
+
+def _with_citation(sentence: _Sentence, actions: Sequence[NotesItem]) -> _Sentence:
+    """Note the actions that a sentence reports on by their numbers."""
+    numbers = set(citations.cited_numbers(sentence.text))
+    cited = frozenset(
+        number
+        for action in actions
+        if numbers.issuperset(action.numbers)
+        and citations.is_report_on(sentence.text, action.outcome.text)
+        for number in action.numbers
+    )
+    if not cited or any(map(sets_task, sentence.items)):
+        return sentence
+    return replace(sentence, cited=cited, is_other_business=False, has_status=True)
+
+
+def sets_task(item: NotesItem) -> bool:
+    """Whether an item is an instruction with a subject of its own."""
+    is_instruction = starts_with_verb(item.text) and not _HAS_SUBJECT.match(item.text)
+    return is_instruction and " " in item.text and not continues_task(item)
 
 
 def _without_speaker(report: str, key_of: Callable[[str], str]) -> str:
@@ -272,7 +310,8 @@ def _without_tasks_of(
 
 def _clauses_of(sentence: str) -> list[str]:
     """Split a sentence that joins two reports, each with its own subject."""
-    clauses = _NEXT_SUBJECT.split(sentence)
+    parts = _NEXT_NUMBER.split(sentence)
+    clauses = [clause for part in parts for clause in _NEXT_SUBJECT.split(part)]
     return clauses if all(map(states_progress, clauses)) else [sentence]
 
 
@@ -333,6 +372,8 @@ def _passages(line: Sequence[_Sentence]) -> Iterator[_Passage]:
 
 def _continues(first: _Sentence, later: _Sentence) -> bool:
     """Whether a sentence belongs to a report, as "I aim for 3 May" does to a delay."""
+    if citations.cited_numbers(later.text):
+        return False
     if not later.is_other_business:
         return True
     if any(_has_other_object(item, first) for item in later.items):
@@ -376,6 +417,10 @@ def _scores(
     """Yield the passages that may be about an action, each with its rank."""
     words = stems(action.outcome.text)
     for passage in passages:
+        if passage[0].cited:
+            if passage[0].cited.issuperset(action.numbers):
+                yield _NUMBER, passage
+            continue
         if words.isdisjoint(passage[0].words):
             continue
         evidence = _evidence(action, passage)

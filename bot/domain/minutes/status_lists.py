@@ -20,7 +20,7 @@ _STATUS = (
 )
 _CLOSED = f"{vocabulary.DONE}|{vocabulary.CANCELLED}"
 _NEXT_ENTRY = re.compile(r"[,;] (?![^()]*\))")
-_ROW_NUMBER = re.compile(r"[\d.]+")
+_ROW_NUMBER = re.compile(r"(?:A-)?[\d.]+")
 _MAX_POINTS = 20
 
 

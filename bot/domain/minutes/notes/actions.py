@@ -81,6 +81,9 @@ _NUMBER_DONE = (
     rf"(?:✓|{vocabulary.DONE}(?! [a-z]{{3}}| in part|, {vocabulary.RESERVATION})\b"
     rf"|({_CANCELLED}))"
 )
+_CONDITION = (
+    r"(?:once|when|if|whether|after|until|before|as soon as)(?=(?: a-\d+,?| and)* $)"
+)
 _NAMES_AFTER = re.compile(r"(?::| by | \()[^.;]{1,200}")
 _REPORTED_DONE = rf"\b(?:is|was|are|were|been|now|ist|est) {vocabulary.DONE}\b"
 
@@ -109,7 +112,7 @@ class ActionReader:
         elif reference := _REFERENCE.search(text):
             action = replace(action, number=int(reference[1]))
             if not reference.start() or reference[0][0] in "([":
-                text = text[: reference.start()] + text[reference.end() :]
+                text = text[: reference.start()].rstrip() + text[reference.end() :]
         elif numbering := _NUMBERING.match(text):
             text = text[numbering.end() :]
         whole = strip_edges(text)
@@ -125,9 +128,8 @@ class ActionReader:
         action = terse.with_listed_owner(action, self.people, self.due)
         if action.due is None:
             action = self._with_due(action)
-        rest = fold_aligned(action.text)
-        if action.number and pattern(vocabulary.CARRIED_FORWARD).fullmatch(rest):
-            action = replace(action, text="", is_carried_forward=True)
+        if action.number:
+            action = self._without_title(action)
         owners = action.owners or self.people.within(action.text)
         task = self.people.without_me(_without_label(action.text))
         return replace(action, text=as_sentence(task), owners=owners)
@@ -198,6 +200,17 @@ class ActionReader:
             and not vocabulary.mentions(vocabulary.TAKES_PEOPLE, first.text)
         )
         return has_modal and is_complete and (is_known or starts_with_verb(task))
+
+    def _without_title(self, action: ProposedAction) -> ProposedAction:
+        """Read a number that is followed only by a status, a date or an owner."""
+        text = action.text
+        if pattern(vocabulary.CARRIED_FORWARD).fullmatch(fold_aligned(text)):
+            return replace(action, text="", is_carried_forward=True)
+        if self.people.is_person(text) and not action.owners:
+            return replace(action, text="", owners=self.people.names(text))
+        if due := self.due(text):
+            return replace(action, text="", due=due, due_text=text)
+        return action
 
     def _with_fields(self, action: ProposedAction) -> ProposedAction:
         """Take fields such as "Owner: Anna" and "Due: 3 March" out of the text."""
@@ -309,6 +322,8 @@ def done_by_number(text: str) -> list[ProposedAction]:
     """Return the actions that a text closes by number: "A-13 and A-15 are done"."""
     actions = []
     for report in islice(pattern(_NUMBER_DONE).finditer(fold_aligned(text)), MAX_ITEMS):
+        if vocabulary.mentions(_CONDITION, text[: report.start()][-MAX_NAME:]):
+            continue
         names = _NAMES_AFTER.match(text, report.end())
         actions += [
             ProposedAction(

@@ -45,7 +45,7 @@ HANDOVER = any_of(r"""(?:tak\w+|took|hand\w*) (?:\w+ ){0,3}?over, reassigned,
     (?:do|finish|complete|handle|take|see)(?:e?s)? (?:it|this|that)(?! is| was| as),
     taking (?:it|this), mov\w+ (?:it |this )?from,
     (?:pass\w*|gives?|goes|hands?) (?:it |this |from \w+ )(?:on |over )?to,
-    (?:passes|(?:^|(?<=- ))goes|handed) to""")
+    (?:passes|(?:^|(?<=[-\d] ))goes|handed) to""")
 CHANGE = any_of(rf"""{HANDOVER}, postpon\w+, delayed, pushed, slipped, extended, moved,
     held over, new (?:date|deadline|time), needs? (?:until|till), more time,
     try(?:ing)? again, we (?:move|push|shift|extend) (?:it|this|that|them)""")

@@ -7,6 +7,7 @@ from datetime import date
 
 from bot.domain.actions import ActionStatus
 from bot.domain.actions.models import FINISHED
+from bot.domain.actions.numbers import listed_numbers
 from bot.domain.meetings import Meeting
 from bot.domain.minutes import outcomes, questions
 from bot.domain.minutes.candidates import Candidate, candidates_of
@@ -22,7 +23,13 @@ from bot.domain.minutes.notes.people import starts_with_verb
 from bot.domain.minutes.notes.prose import reports_ongoing_work
 from bot.domain.minutes.notes.vocabulary import mentions
 from bot.domain.minutes.plain_changes import with_plain_changes
-from bot.domain.minutes.reports import Report, continues_task, find_reports, is_report
+from bot.domain.minutes.reports import (
+    Report,
+    continues_task,
+    find_reports,
+    is_report,
+    sets_task,
+)
 from bot.domain.minutes.shares import split_by_cluster
 from bot.domain.minutes.text_changes import is_new_text
 from bot.services.group import owners
@@ -48,17 +55,18 @@ def with_reports(
     if not numbers:
         return replace(draft, to_review=())
     history = statements.load_history(work, meeting, draft.held_on, actions=numbers)
+    earlier = [*_earlier_actions(history, meeting)]
+    key_of = note_items.member_keys(work, owners.index_of(work, names))
+    draft = _without_citations(draft, earlier, history, key_of)
     stated = _stated_numbers(draft)
-    earlier = _earlier_actions(history, meeting)
     others = (item for item in earlier if stated.isdisjoint(item.numbers))
     actions = sorted(others, key=lambda item: item.outcome.due or date.max)
     text = "" if draft.is_template else draft.searched_text
     if not (actions and text):
         return replace(draft, to_review=_checklist(actions, [], draft, ""))
-    key_of = note_items.member_keys(work, owners.index_of(work, names))
     reports = [
         part
-        for report in find_reports(text, actions, draft.items, key_of)
+        for report in _reports(draft, actions, history, key_of)
         for part in split_by_cluster(report, history, key_of)
     ]
     follow_ups = (_as_follow_up(item, reports) for item in draft.items)
@@ -91,7 +99,8 @@ def with_new_reports(
         if candidate.starts_at < history.blank.at
     ]
     key_of = note_items.member_keys(work, owners.index_of(work, names))
-    reports = [*find_reports(draft.searched_text, earlier, draft.items, key_of)]
+    draft = _without_citations(draft, earlier, history, key_of)
+    reports = _reports(draft, earlier, history, key_of)
     unstated = {*numbers} - _stated_numbers(draft)
     new = [
         part
@@ -149,6 +158,39 @@ def with_finished(draft: NotesDraft) -> NotesDraft:
     with_line = {item.numbers for item in linked}
     added = (item for item in done if item.numbers not in with_line)
     return replace(draft, items=(*lines, *added), to_review=tuple(others))
+
+
+def _reports(
+    draft: NotesDraft,
+    actions: Sequence[NotesItem],
+    history: History,
+    key_of: Callable[[str], str],
+) -> list[Report]:
+    is_ours = all(each.ours_in(each.copies[0].ref) for each in candidates_of(history))
+    text = draft.searched_text
+    return [*find_reports(text, actions, draft.items, key_of, reads_numbers=is_ours)]
+
+
+def _without_citations(
+    draft: NotesDraft,
+    actions: Sequence[NotesItem],
+    history: History,
+    key_of: Callable[[str], str],
+) -> NotesDraft:
+    """Leave out the item of a line like "A-2 in progress", which is only a report."""
+    possible = [item for item in draft.items if _may_only_cite(item)]
+    if draft.is_template or not possible:
+        return draft
+    reports = _reports(draft, actions, history, key_of)
+    cited = {n for each in reports if each.is_cited for n in each.action.numbers}
+    citing = [i for i in possible if cited.intersection(listed_numbers(i.row or "")[0])]
+    return replace(draft, items=tuple(i for i in draft.items if i not in citing))
+
+
+def _may_only_cite(item: NotesItem) -> bool:
+    # Otherwise the report would become the action's title.
+    is_unlinked = not item.numbers or "text" in item.changed_fields
+    return bool(item.row) and is_unlinked and not (item.is_done or sets_task(item))
 
 
 def _stated_numbers(draft: NotesDraft) -> set[int]:
