@@ -1,6 +1,7 @@
-"""Find the actions that a sentence in free notes refers to by number."""
+"""Recognise where free notes cite an action by its number or its full title."""
 
 import re
+from dataclasses import dataclass
 
 from bot.domain.actions.numbers import listed_numbers
 from bot.domain.minutes.completion import states_progress, stems, subject_of
@@ -8,43 +9,73 @@ from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.people import strip_edges
 
 # Without its hyphen, "A4" is a paper size unless a status follows it.
-_START = re.compile(
+_NUMBER = re.compile(
     r"\bA-\d"
     rf"|^A\d+(?=:| - | (?:is|still|ok|{vocabulary.DONE}|{vocabulary.CANCELLED})\b)"
 )
+_SET_OFF = re.compile(r"$|[:.,;]| [^\w\s]")
+_OWNER_AND_DATE = re.compile(r" \(([A-ZÀ-Þ][\w /&]{1,40}|\d+ owners)(?:, [^(),]+)?\)")
 _NAME = re.compile(r"^[A-ZÀ-Þ]\w+ (?:ha(?:s|ve) )?$")
 _OPENING_WORDS = 4
 
 
-def cited_numbers(sentence: str) -> tuple[int, ...]:
-    """Return the first list of action numbers in a sentence."""
-    return _split(sentence)[1]
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Citation:
+    """The text before and after the ``numbers``, or the ``title``, of an action."""
+
+    title: str
+    before: str = ""
+    after: str = ""
+    numbers: tuple[int, ...] = ()
+    has_title: bool = False
+
+    @property
+    def is_report(self) -> bool:
+        """Whether it says how the action stands, unlike "A-1 Flyer - Anna"."""
+        opening = " ".join(self.after.split()[:_OPENING_WORDS])
+        is_on_topic = self.has_title or stems(self.title) & stems(self.after)
+        return states_progress(self.before + (self.after if is_on_topic else opening))
+
+    @property
+    def report(self) -> str:
+        """The text with the title as its subject, unless it names only a part."""
+        if self.before.endswith("("):
+            return self.before.removesuffix("(").rstrip() + self.after.removeprefix(")")
+        if self.before:
+            return f"{self.before}{self.title} {self.after}".replace(" .", ".")
+        subject = _NAME.sub("", subject_of(self.after))
+        is_whole = stems(subject) <= stems(self.title)
+        return f"{self.title}: {self.after}" if is_whole else self.after
 
 
-def is_report_on(sentence: str, title: str) -> bool:
-    """Whether a sentence is about the action it cites, unlike "A-1 Flyer - Anna"."""
-    before, _, after = _split(sentence)
-    opening = " ".join(after.split()[:_OPENING_WORDS])
-    has_subject = not stems(title).isdisjoint(stems(sentence))
-    return states_progress(sentence if has_subject else before + opening)
-
-
-def with_title(report: str, title: str) -> str:
-    """Put an action's title in place of its number, unless only a part is meant."""
-    before, numbers, after = _split(report)
+def find_citation(text: str, title: str) -> Citation | None:
+    """Find the first numbers in a text, or the title with which it begins."""
+    number = _NUMBER.search(text)
+    start = number.start() if number else 0
+    numbers, rest = listed_numbers(text[start:])
+    if (remark := after_title(strip_edges(rest), title)) is not None and not start:
+        return Citation(title=title, after=remark, numbers=numbers, has_title=True)
+    if (remark := after_title(text, title)) is not None:
+        return Citation(title=title, after=remark, has_title=True)
     if not numbers:
-        return report
-    if before.endswith("("):
-        return before.removesuffix("(").rstrip() + after.removeprefix(")")
-    if before:
-        return f"{before}{title} {after}".replace(" .", ".")
-    status = strip_edges(after)
-    subject = _NAME.sub("", subject_of(status))
-    return f"{title}: {status}" if stems(subject) <= stems(title) else status
+        return None
+    after = rest if start else strip_edges(rest)
+    return Citation(title=title, before=text[:start], after=after, numbers=numbers)
 
 
-def _split(sentence: str) -> tuple[str, tuple[int, ...], str]:
-    start = _START.search(sentence)
-    if start is None:
-        return sentence, (), ""
-    return sentence[: start.start()], *listed_numbers(sentence[start.start() :])
+def cites_number(text: str) -> bool:
+    """Whether a text has the number of any action."""
+    return bool(_NUMBER.search(text))
+
+
+def after_title(text: str, title: str) -> str | None:
+    """Return the remark after a title; None for another task that begins the same."""
+    rest = text[len(title) :]
+    if not (title and text.casefold().startswith(title.casefold())):
+        return None
+    is_status = rest.startswith(" ") and not subject_of(rest).strip()
+    if not (is_status or _SET_OFF.match(rest)):
+        return None
+    if (details := _OWNER_AND_DATE.match(rest)) and not states_progress(details[1]):
+        rest = rest[details.end() :]
+    return strip_edges(rest.lstrip(". "))

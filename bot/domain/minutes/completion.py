@@ -30,9 +30,9 @@ _SEND = "send|circulate|distribute"
 # What else shows that a task is finished, by the task's verb.
 _RESULTS = {
     "write|draft|prepare|make|create|set|build|design": (
-        "ready|(?<=is )up|live|online|sent|published"
+        "ready|(?<=is )up|live|online|sent|published|delivered|submitted"
     ),
-    _SEND: "(?:went|gone) out",
+    _SEND: "(?:went|gone) out|(?<=is )out|(?<=are )out",
 }
 _DID_IT = r"(?::| -) \w+ (?:did|has done) (?:it|them)"
 _NOT_NEEDED = "no longer (?:needed|required|relevant)|(?:is|are|was|were) dropped"
@@ -260,9 +260,11 @@ def _finishes(sentence: str, task: str) -> bool:
 
 def _states_result(clause: str, task: str) -> bool:
     """Whether a clause has only a task's words and its result: "The page is live"."""
+    results = results_of(task)
     stated = re.fullmatch(
-        r"(?i)\W*(?:(?:\w+ )?(?:has )?(?:finished|did) (.+?)(?: last \w+)?"
-        rf"|(?:both )?(.+?)(?:{_IS} (?:{results_of(task)})|{_DID_IT})"
+        r"(?i)\W*(?:(?:\w+ )?(?:has )?"
+        rf"(?:finished|did|(?:{results})(?= the | his | her )) (.+?)(?: last \w+)?"
+        rf"|(?:both )?(.+?)(?:{_IS} (?:{results})|{_DID_IT})"
         r"(?: (?:on|last) .+| as well| too)?)\W*",
         clause,
     )
@@ -318,3 +320,8 @@ def stems(text: str) -> set[str]:
     """Return the stems by which a report is compared with a task."""
     # Otherwise "cost" and "costs" differ, as a final t counts as a German ending.
     return {word.removesuffix("t") for word in keywords(text)}
+
+
+def overlaps(first: set[str], second: set[str]) -> bool:
+    """Whether most of the smaller of two sets of stems is in the other."""
+    return len(first & second) * 2 > min(len(first), len(second))

@@ -7,13 +7,14 @@ from dataclasses import dataclass, replace
 from functools import partial
 from itertools import islice, takewhile
 
-from bot.domain.minutes import citations
 from bot.domain.minutes.approvals import Approval, only_approves_minutes
+from bot.domain.minutes.citations import Citation, cites_number, find_citation
 from bot.domain.minutes.completion import (
     Progress,
     is_unfinished,
     main_stems,
     only_looks_ahead,
+    overlaps,
     progress_of,
     states_progress,
     stems,
@@ -27,6 +28,7 @@ from bot.domain.minutes.notes.prose import (
     plain_lines,
     split_statements,
 )
+from bot.domain.minutes.notes.round_table import split_after_result
 from bot.domain.minutes.notes.vocabulary import mentions
 from bot.domain.minutes.status_lists import report_lines
 
@@ -47,8 +49,8 @@ _TOPIC = 2
 _ENOUGH = 2
 # With less than this, a sentence may well be about something else.
 _CONVINCING = 3
-# An action's number outranks any other evidence.
-_NUMBER = 100
+# An action's number or full title outranks any other evidence.
+_CITED = 100
 _FOR_ALL = {Progress.OPEN, Progress.PROBABLY_DROPPED}
 _PROBABLE = {Progress.PROBABLY_DONE, Progress.PROBABLY_DROPPED}
 _OWNER_IN_LABEL = re.compile(r" \(([A-ZÀ-Þ][\w ]{1,40})\)(?=:| - )")
@@ -60,6 +62,7 @@ _NEXT_SUBJECT = re.compile(
     rf"| (?=(?:and|but|while) [A-ZÀ-Þ]\w+ (?:has|is|still|{signals.PAST})\b)"
 )
 _NEXT_NUMBER = re.compile(r"(?<=[,;])(?<!A-\d,)(?<!A-\d\d,) (?=(?:and )?A-\d)")
+_ADDED_TOPIC = re.compile(r" \([^()]+\)$")
 _TOPIC_END = re.compile(r"[:,] | ->? ")
 # Dates and numbers say nothing about the subject, and "not" has the stem of "note".
 _NO_SUBJECT = re.compile(
@@ -84,7 +87,7 @@ class Report:
     """What notes say about an action, and the ``items`` that were read from that.
 
     Unless it ``is_convincing``, the text may be about something else. ``is_cited``
-    means that it gives the action's number.
+    means that it gives the action's number or full title.
     """
 
     action: NotesItem
@@ -105,7 +108,7 @@ class _Sentence:
     is_other_business: bool
     is_change: bool
     has_status: bool
-    cited: frozenset[int] = frozenset()
+    cited: frozenset[tuple[int, ...]] = frozenset()
 
 
 _Passage = Sequence[_Sentence]
@@ -137,11 +140,13 @@ def find_reports(
     ``items`` have been read from the same text, and ``key_of`` finds a member by name.
     Unless it ``reads_numbers``, "A-2" may be the secretariat's number for any action.
     """
-    lines = report_lines(text, partial(_names_any, actions))
+    lines = report_lines(text, [action.outcome.text for action in actions])
     numbers = {number for action in actions for number in action.numbers}
-    citable = actions if reads_numbers else ()
+    with_citation = partial(
+        _with_citation, actions=actions, reads_numbers=reads_numbers
+    )
     sentences = (
-        [_with_citation(_unless_linked(each, numbers), citable) for each in line]
+        [with_citation(_unless_linked(each, numbers)) for each in line]
         for line in _read_lines(lines, items, key_of)
     )
     passages = [passage for line in sentences for passage in _passages(line)]
@@ -152,10 +157,11 @@ def find_reports(
         own = _without_next_topic(_before_next_task(own, action), action)
         words = " ".join(each.text for each in own)
         read = tuple(item for each in own for item in each.items)
-        said = _without_speaker(words, key_of)
-        is_cited = bool(first.cited)
-        if is_cited:
-            said = citations.with_title(said, action.outcome.text)
+        citation = find_citation(words, action.outcome.text) if first.cited else None
+        said = citation.report if citation else _without_speaker(words, key_of)
+        # Two actions may have the same title.
+        is_ambiguous = starts.count(first) > 1 and not (citation and citation.numbers)
+        is_cited = bool(citation) and not is_ambiguous
         is_listed = bool(read) or is_cited
         progress = progress_of(said, action.outcome.text, is_listed=is_listed)
         is_ticked = any(item.is_done and not item.is_cancelled for item in read)
@@ -165,7 +171,6 @@ def find_reports(
         is_shared = action.is_copy and progress not in _FOR_ALL
         is_guess = progress in _PROBABLE or only_looks_ahead(words)
         is_convincing = is_cited or _evidence(action, own) >= _CONVINCING
-        is_ambiguous = starts.count(first) > 1 and not is_cited
         if is_shared or (is_guess and not is_convincing) or is_ambiguous:
             progress = Progress.UNCLEAR
         yield Report(
@@ -185,19 +190,35 @@ def _unless_linked(sentence: _Sentence, numbers: set[int]) -> _Sentence:
     return replace(sentence, is_other_business=True) if is_other else sentence
 
 
-def _with_citation(sentence: _Sentence, actions: Sequence[NotesItem]) -> _Sentence:
-    """Note the actions that a sentence reports on by their numbers."""
-    numbers = set(citations.cited_numbers(sentence.text))
-    cited = frozenset(
-        number
-        for action in actions
-        if numbers.issuperset(action.numbers)
-        and citations.is_report_on(sentence.text, action.outcome.text)
-        for number in action.numbers
-    )
-    if not cited or any(map(sets_task, sentence.items)):
+def _with_citation(
+    sentence: _Sentence, actions: Sequence[NotesItem], *, reads_numbers: bool
+) -> _Sentence:
+    """Note the actions that a sentence names by number or by their full title."""
+    is_row = any(item.row is not None for item in sentence.items)
+    if is_row and not cites_number(sentence.text):
         return sentence
-    return replace(sentence, cited=cited, is_other_business=False, has_status=True)
+    has_task = any(map(sets_task, sentence.items))
+    cited: dict[tuple[int, ...], Citation] = {}
+    for action in actions:
+        citation = find_citation(sentence.text, action.outcome.text)
+        if citation is None:
+            continue
+        has_number = reads_numbers and {*citation.numbers} >= {*action.numbers}
+        if citation.has_title:
+            is_cited = has_number or not (reads_numbers and citation.numbers)
+        else:
+            is_cited = has_number and citation.is_report and not has_task
+        if is_cited:
+            cited[action.numbers] = citation
+    if not cited:
+        return sentence
+    has_status = any(citation.is_report for citation in cited.values())
+    return replace(
+        sentence,
+        cited=frozenset(cited),
+        is_other_business=False,
+        has_status=has_status,
+    )
 
 
 def sets_task(item: NotesItem) -> bool:
@@ -212,11 +233,6 @@ def _without_speaker(report: str, key_of: Callable[[str], str]) -> str:
         return report.replace(owner[0], "", 1)
     name, _, rest = report.partition(": ")
     return rest if rest and name.istitle() and key_of(name) else report
-
-
-def _names_any(actions: Sequence[NotesItem], heading: str) -> bool:
-    words = stems(heading)
-    return any(_overlaps(words, stems(action.outcome.text)) for action in actions)
 
 
 def _before_next_task(passage: _Passage, action: NotesItem) -> _Passage:
@@ -302,7 +318,7 @@ def _without_tasks_of(
     """Leave out the items that another clause has word for word, and this one not."""
 
     def is_elsewhere(item: NotesItem) -> bool:
-        sources = [each for each in clauses if item.text.lower() in each.lower()]
+        sources = [each for each in clauses if _quotes(each, item)]
         return bool(sources) and clause not in sources
 
     return [item for item in items if not is_elsewhere(item)]
@@ -310,19 +326,33 @@ def _without_tasks_of(
 
 def _clauses_of(sentence: str) -> list[str]:
     """Split a sentence that joins two reports, each with its own subject."""
-    parts = _NEXT_NUMBER.split(sentence)
+    parts = (
+        p for each in _NEXT_NUMBER.split(sentence) for p in split_after_result(each)
+    )
     clauses = [clause for part in parts for clause in _NEXT_SUBJECT.split(part)]
     return clauses if all(map(states_progress, clauses)) else [sentence]
 
 
 def _source_of(item: NotesItem, lines: dict[str, set[str]]) -> str:
     """Return the line that an item was read from."""
-    words = stems(f"{item.written} {item.text} {item.remark}")
+    words = stems(f"{item.written} {_own_words(item)} {item.remark}")
+    verbatim = [line for line in lines if _quotes(line, item)]
     similar = [line for line in lines if len(words & lines[line]) * 2 > len(words)]
     found = [line for line in lines if _has_continuation(line, item)] or similar
     return max(
-        found, key=lambda line: (len(words & lines[line]), -len(line)), default=""
+        found,
+        key=lambda line: (line in verbatim, len(words & lines[line]), -len(line)),
+        default="",
     )
+
+
+def _quotes(text: str, item: NotesItem) -> bool:
+    return _own_words(item).lower() in text.lower()
+
+
+def _own_words(item: NotesItem) -> str:
+    """Return an item's text without the topic that is added to "Review it"."""
+    return _ADDED_TOPIC.sub("", item.text)
 
 
 def _read_sentence(
@@ -332,7 +362,8 @@ def _read_sentence(
     own = tuple(
         item
         for item in items
-        if _overlaps(stems(item.text), stems(text)) or _has_continuation(text, item)
+        if overlaps(stems(_own_words(item)), stems(text))
+        or _has_continuation(text, item)
     )
     is_change = mentions(_ALTERS, text)
     is_new = any(map(_is_new, own)) and not is_change
@@ -347,10 +378,6 @@ def _read_sentence(
         is_change=is_change,
         has_status=states_progress(text) or any(map(is_report, own)),
     )
-
-
-def _overlaps(first: set[str], second: set[str]) -> bool:
-    return len(first & second) * 2 > min(len(first), len(second))
 
 
 def _is_new(item: NotesItem) -> bool:
@@ -372,9 +399,10 @@ def _passages(line: Sequence[_Sentence]) -> Iterator[_Passage]:
 
 def _continues(first: _Sentence, later: _Sentence) -> bool:
     """Whether a sentence belongs to a report, as "I aim for 3 May" does to a delay."""
-    if citations.cited_numbers(later.text):
+    if cites_number(later.text):
         return False
-    if not later.is_other_business:
+    is_same_entry = first.cited and all(item in first.items for item in later.items)
+    if not later.is_other_business or (later.items and is_same_entry):
         return True
     if any(_has_other_object(item, first) for item in later.items):
         return False
@@ -418,8 +446,8 @@ def _scores(
     words = stems(action.outcome.text)
     for passage in passages:
         if passage[0].cited:
-            if passage[0].cited.issuperset(action.numbers):
-                yield _NUMBER, passage
+            if action.numbers in passage[0].cited:
+                yield _CITED, passage
             continue
         if words.isdisjoint(passage[0].words):
             continue
@@ -456,7 +484,7 @@ def _has_other_topic(passage: _Passage, action: NotesItem) -> bool:
     task = stems(action.outcome.text)
     rows = [item for item in first.items if item.has_free_status]
     if rows:
-        return not any(_overlaps(stems(row.text), task) for row in rows)
+        return not any(overlaps(stems(row.text), task) for row in rows)
     label = _LABEL.match(first.text)
     clauses = (first, *takewhile(lambda each: each.text[:1].islower(), rest))
     if label is None or any(any(each.people) for each in clauses):

@@ -1,11 +1,17 @@
 """Rewrite tables and lists of how actions stand as one report per line."""
 
 import re
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import chain, filterfalse, pairwise, takewhile
 
-from bot.domain.minutes.completion import is_unfinished, states_progress
+from bot.domain.minutes.citations import cites_number, find_citation
+from bot.domain.minutes.completion import (
+    is_unfinished,
+    overlaps,
+    states_progress,
+    stems,
+)
 from bot.domain.minutes.notes import signals, tables, vocabulary
 from bot.domain.minutes.notes.lines import NotesLine, read_row
 from bot.domain.minutes.notes.people import starts_with_verb
@@ -21,17 +27,19 @@ _STATUS = (
 _CLOSED = f"{vocabulary.DONE}|{vocabulary.CANCELLED}"
 _NEXT_ENTRY = re.compile(r"[,;] (?![^()]*\))")
 _ROW_NUMBER = re.compile(r"(?:A-)?[\d.]+")
+_NOUN = re.compile(r"(?i)\b(?:the|an?|our) (\w+)")
 _MAX_POINTS = 20
+_NO_LINE = NotesLine(text="")
 
 
-def report_lines(text: str, names_action: Callable[[str], bool]) -> Iterator[str]:
+def report_lines(text: str, titles: Sequence[str]) -> Iterator[str]:
     """Yield each line of notes with the subject or status that its layout implies.
 
-    ``names_action`` tells whether a few words are the short name of an open action.
+    ``titles`` are those of the open actions.
     """
     status = ""
-    lines = _with_details([*_read(text)], names_action)
-    for previous, line in pairwise(chain([NotesLine(text="")], lines)):
+    lines = _with_details([*_read(text)], titles)
+    for previous, line in pairwise(chain([_NO_LINE], lines)):
         if _starts_list(line, is_in_list=bool(status)):
             status = line.text.removesuffix(":")
             continue
@@ -57,24 +65,52 @@ def _read(text: str) -> Iterator[NotesLine]:
 
 
 def _with_details(
-    lines: Sequence[NotesLine], names_action: Callable[[str], bool]
+    lines: Sequence[NotesLine], titles: Sequence[str]
 ) -> Iterator[NotesLine]:
-    """Join the name of an action and the points that are indented beneath it."""
+    """Join the name of an action and what is written beneath it."""
     at = 0
     while at < len(lines):
         line = lines[at]
         at += 1
-        details = _children(line, lines[at : at + _MAX_POINTS])
-        is_name = details and (line.is_short or not states_progress(line.text))
-        if is_name and names_action(line.text):
+        if details := _details(line, lines[at : at + _MAX_POINTS], titles):
             at += len(details)
             points = ". ".join(map(_as_point, details))
             line = replace(line, text=f"{line.text.removesuffix(':')}: {points}")
         yield line
 
 
-def _children(parent: NotesLine, below: Iterable[NotesLine]) -> list[NotesLine]:
-    return [*takewhile(lambda line: line.indent > parent.indent, below)]
+def _details(
+    line: NotesLine, below: Sequence[NotesLine], titles: Sequence[str]
+) -> Sequence[NotesLine]:
+    """Return the points under an action's name, or the remark under its full title."""
+    children = [*takewhile(lambda each: each.indent > line.indent, below)]
+    if title := _title_in(line, titles):
+        return children or _remark(title, below, titles)
+    is_name = children and (line.is_short or not states_progress(line.text))
+    if is_name and any(overlaps(stems(line.text), stems(each)) for each in titles):
+        return children
+    return []
+
+
+def _title_in(line: NotesLine, titles: Iterable[str]) -> str:
+    """Return the title that a line repeats, if it says nothing about its progress."""
+    citations = (find_citation(line.text, title) for title in titles)
+    found = (c.title for c in citations if c and c.has_title and not c.is_report)
+    return next(found, "")
+
+
+def _remark(
+    title: str, below: Sequence[NotesLine], titles: Sequence[str]
+) -> Sequence[NotesLine]:
+    """Return the line beneath a title, unless it begins another subject."""
+    first, second, *_ = *below, _NO_LINE, _NO_LINE
+    is_other = first.is_bullet or first.is_title or first.cells
+    if is_other or cites_number(first.text) or _title_in(first, titles):
+        return []
+    if not states_progress(first.text):
+        return []
+    nouns = stems(" ".join(_NOUN.findall(split_statements(first.text)[0])))
+    return [first] if nouns <= stems(title) or _title_in(second, titles) else []
 
 
 def _as_point(line: NotesLine) -> str:

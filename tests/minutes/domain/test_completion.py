@@ -59,6 +59,10 @@ _SPEAKERS = "Find three speakers for the webinar"
         ("Analyse the survey", "The survey went out on 12 March.", False),
         ("Book the Zoom webinar licence", "Zoom licence booked.", True),
         ("Book the Zoom webinar licence", "Zoom licence discussed.", False),
+        ("Write the chapter", "Piet sent the chapter.", True),
+        ("Write the chapter", "Piet sent the chapter outline.", False),
+        ("Send the invitations", "Invitations are out.", True),
+        ("Visit two wards", "Visit two wards: one of two done", False),
         ("Translate the flyer", "Anna finished the translation of the flyer.", True),
     ],
 )

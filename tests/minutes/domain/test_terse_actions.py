@@ -56,6 +56,7 @@ def test_subject_owner_and_date_in_any_layout(line):
         "Flyer: Piet asap",
         "Flyer - Piet - ASAP",
         "Flyer: Piet, by next meeting",
+        "Piet - flyer - next meeting",
     ],
 )
 def test_owner_does_not_become_the_title(line):

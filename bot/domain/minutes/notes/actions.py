@@ -2,6 +2,7 @@
 
 import re
 from calendar import month_name
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from itertools import accumulate, islice, pairwise, starmap
@@ -11,6 +12,7 @@ from bot.domain.actions.numbers import format_numbers, listed_numbers
 from bot.domain.common import dates
 from bot.domain.common.folding import fold_aligned
 from bot.domain.common.personal_data.person_names import MAX_NAME, name_words
+from bot.domain.group.owners import means_everyone
 from bot.domain.minutes.notes import loose, prose, signals, statuses, terse, vocabulary
 from bot.domain.minutes.notes.duplicates import keywords
 from bot.domain.minutes.notes.models import MAX_ITEM_LENGTH, MAX_ITEMS, ProposedAction
@@ -31,13 +33,15 @@ _NUMBERING = re.compile(
     r"(?:A[IP]? ?|#)?\d[\d./-]{0,8}(?:[:)]|\.| -) (?!\d)|A[IP]?\d[\d.-]* (?![a-z])"
 )
 _CLAUSE_END = re.compile(
-    r"(?:;|(?<=[\w)]{2})(?<!\b[DM]r)\.|(?<=\d)\.|(?P<weak>,? and|,)) (?=[A-ZÀ-Þ@\[])"
+    r"(?:;|(?<=[\w)]{2})(?<!\b[DM]r)\.|(?<=\d)\.|(?P<weak>,? and|,))"
+    r" (?=[A-ZÀ-Þ@\[]|(?:all|everyone|me)\b|(?<=\)[,;] ))"
 )
 _NEXT_STEP = re.compile(r"(?:[,;](?: and)?| and)(?: then| also)? ")
+_FOR_BOTH = re.compile(r", both(?= by | before | until )")
 _RAISED = rf"\b{vocabulary.RAISED}(?: on| am)?:? $"
 # That is when an action without a date is due.
 _BY_NEXT_MEETING = re.compile(
-    r"(?:(?:,? (?:by|until|before)|,(?: for)?) (?:the )?next meeting"
+    r"(?:(?:,? (?:by|until|before)|,(?: for)?| [-\u2013]) (?:the )?next meeting"
     r"|, no (?:date|deadline)(?: yet)?)(?=[).]*$)"
 )
 _DEPENDENT = f"{vocabulary.REFERS_BACK}|{signals.CHANGE}|{vocabulary.HEDGE}|latest"
@@ -143,14 +147,22 @@ class ActionReader:
             clause = text[start : end.start()]
             first = self.read(clause, () if start else owners)
             # "Anna, Piet and Jo to ..." has no task before its first comma.
-            is_action = first.owners and " " in first.text
+            is_action = (first.owners or first.number) and first.text
             rest = text[end.end() :]
             if is_action and self._starts_action(
-                first, rest, is_weak=bool(end["weak"])
+                first,
+                rest,
+                is_weak=bool(end["weak"]),
+                follows_bracket=clause.endswith(")"),
             ):
                 actions += self._read_steps(clause, () if start else owners)
                 start = end.end()
-        return actions + self._read_steps(text[start:], () if start else owners)
+        last = text[start:]
+        if actions and (both := _FOR_BOTH.search(last)):
+            last = last[: both.start()] + last[both.end() :]
+            due = self.read(last).due
+            actions[-1] = replace(actions[-1], due=actions[-1].due or due)
+        return actions + self._read_steps(last, () if start else owners)
 
     def read_report(self, text: str) -> ProposedAction | None:
         """Read "A-13 Book a room - done", which has no marker; otherwise None."""
@@ -179,7 +191,7 @@ class ActionReader:
         return [self.read(text, owners)]
 
     def _starts_action(
-        self, first: ProposedAction, text: str, *, is_weak: bool
+        self, first: ProposedAction, text: str, *, is_weak: bool, follows_bracket: bool
     ) -> bool:
         """Whether a text after ``first`` is an action of its own.
 
@@ -187,12 +199,16 @@ class ActionReader:
         """
         owners, task = self.people.leading(text)
         if not owners:  # "Send it (Anna). Book the room (Piet)."
-            sentence = re.split(r"(?<=\))[.;] ", text, maxsplit=1)[0]
-            has_tail = TAIL.search(sentence) and self.read(sentence).owners
-            return bool(has_tail) and not is_weak and starts_with_verb(text)
+            sentence = re.split(r"(?<=\))[.,;] ", text, maxsplit=1)[0]
+            owners = self.read(sentence).owners if TAIL.search(sentence) else ()
+            is_listed = follows_bracket and all(map(self.people.is_known, owners))
+            is_task = is_listed or (not is_weak and starts_with_verb(text))
+            return bool(owners) and is_task
         head = fold_aligned(text.removesuffix(task))
         has_modal = bool(pattern(rf" {vocabulary.WILL} $").search(head))
         is_known = all(map(self.people.is_known, owners))
+        if is_known and _has_own_subject(text, task, owners):
+            return True
         if not is_weak:
             return starts_with_verb(task) or (has_modal and is_known)
         is_complete = bool(first.due) or (
@@ -362,6 +378,14 @@ def as_sentence(text: str) -> str:
     text = strip_edges(text[:MAX_ITEM_LENGTH]).removesuffix(".")
     first = text.partition(" ")[0].removesuffix(",")
     return text[0].upper() + text[1:] if first.isalpha() and first.islower() else text
+
+
+def _has_own_subject(clause: str, task: str, owners: Sequence[str]) -> bool:
+    """Whether a clause is like "Jo: flyer" or "Jo books it", unlike "Jo to book it"."""
+    head = clause.removesuffix(task)
+    is_labelled = head != clause and head.endswith((": ", " - ", " \u2013 "))
+    is_present = head == clause or (means_everyone(owners[0]) and head.count(" ") == 1)
+    return is_labelled or (is_present and starts_with_verb(task))
 
 
 def _has_deadline(action: ProposedAction) -> bool:

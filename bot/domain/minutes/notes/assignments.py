@@ -20,10 +20,12 @@ MARGIN = re.compile(rf"(?:^|(?<=\. )){_OWNER}(?:(?: ?[/,;&] ?| ){_OWNER}){{0,5}}
 _TO_ACTION = re.compile(
     r"(?:^|(?<=[.,;\u2013-] )|(?<=\())([\w/& ]{2,40}) to action(?: this)?(?=[.)]|$)"
 )
+_NEW_WITH_OWNERS = re.compile(r"^New(?=: [^()]+ \([A-Z][^()]+\), )")
 _SUBJECT_INITIAL = re.compile(r"\b(?!Th[ie]|It )([A-Z])[a-z]+ (?:will|would|to|agreed)")
 _DEADLINE = "by|before|until|till|deadline|due"
 _BY_NEXT_MEETING = f"(?:{_DEADLINE}|for) (?:the )?next (?:meeting|call|time)"
 _OWNER_AND_DATE = re.compile(r" [\u2013-] [A-ZÀ-Þ][\w /&]{1,40}, \d[^,]{1,20}$")
+_ONLY_DEADLINE = re.compile(r"(?:(?:Deadline|Due(?: date| by)?)(?: is|:)?|By) (.+?)\.?")
 _DATE_IN_BRACKETS = re.compile(r"\(\d[^()]{1,20}\)\W*$")
 _HEDGE = f"{vocabulary.HEDGE}|can|could|would|(?<!the )(?<!in )may(?= [a-z])|not"
 _NO_TASK = "is|are|was|were|said|says|told|thinks"
@@ -45,6 +47,7 @@ def with_marker(
         is_known = any(people.is_known(o) or is_office(o) for o in owners)
         if is_known and _has_task(paragraph or previous):
             return f"{paragraph}Action: {margin[0]}"
+    text = _NEW_WITH_OWNERS.sub("Action", text)
     return _TO_ACTION.sub(
         lambda match: f"Action: {match[1]}" if people.names(match[1]) else match[0],
         text,
@@ -106,6 +109,14 @@ def has_owner_and_deadline(sentence: str, reader: ActionReader) -> bool:
     is_ahead = action.due is not None and action.due > reader.held_on
     is_ahead |= mentions(_BY_NEXT_MEETING, sentence) and starts_with_verb(action.text)
     return is_ahead and any(map(reader.people.are_members, action.owners))
+
+
+def with_next_deadline(sentence: str, following: str, reader: ActionReader) -> str:
+    """Append the next sentence to a task, if it is only "Deadline: 3 May"."""
+    deadline = _ONLY_DEADLINE.fullmatch(following)
+    if deadline and reader.due(deadline[1]):
+        return f"{sentence.removesuffix('.')} by {deadline[1]}"
+    return sentence
 
 
 def ends_with_owner_and_date(text: str) -> bool:

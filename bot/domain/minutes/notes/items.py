@@ -3,12 +3,14 @@
 import re
 from collections.abc import Sequence
 from dataclasses import replace
+from itertools import pairwise
 
 from bot.domain.common.folding import fold_aligned
 from bot.domain.minutes.notes import (
     loose,
     motions,
     prose,
+    signals,
     tables,
     vocabulary,
     vote_words,
@@ -27,6 +29,7 @@ from bot.domain.minutes.notes.assignments import (
     has_owner_and_deadline,
     is_hedged,
     with_marker,
+    with_next_deadline,
 )
 from bot.domain.minutes.notes.decisions import DecisionCollector
 from bot.domain.minutes.notes.duplicates import deduplicate, keywords, tell_apart
@@ -163,7 +166,7 @@ class ItemCollector:
         if is_nested and not is_separate:
             self._guess(line)
         elif self._section in _LISTS and not self._is_formal(line):
-            for entry in _entries_of(line, self._section):
+            for entry in _entries_of(line, self._section, self._reader.people):
                 self._add_list_entry(entry)
         elif self._section not in ATTENDANCE and line.checked is not None:
             self._collect(self._reader.read(line.text), line)
@@ -316,8 +319,12 @@ class ItemCollector:
             due = self._reader.due(line.text[deadline.end() :].rstrip("."))
             changed = replace(changed, due=due, due_text="") if due else changed
         self._actions[-1] = number, changed
-        if before_markers(line.text, self._reader):  # "Done. ACTION: Anna to pay"
-            self._add_marked(line)
+        # A new task may follow the status, with or without a marker.
+        is_marked = before_markers(line.text, self._reader) and self._add_marked(line)
+        if changed.is_done and not is_marked:
+            topic = prose.only_noun(action.text, self._reader.people)
+            for sentence in prose.split_statements(line.text)[1:]:
+                self._add_assigned(sentence, line, topic)
         return True
 
     def _add_detail(self, line: NotesLine) -> bool:
@@ -389,7 +396,9 @@ class ItemCollector:
             if self._subheading and is_done(self._subheading[0].text):  # "Completed"
                 action = replace(action, is_done=True)
             for entry in actions if actions[1:] else [action]:
-                self._collect(replace(entry, selected=is_new), line)
+                self._collect(
+                    with_topic(replace(entry, selected=is_new), line.topic), line
+                )
 
     def _subheading_owners(self, line: NotesLine) -> tuple[str, ...] | None:
         """Return the owners, if any, that a subheading names; None for an item."""
@@ -483,21 +492,26 @@ class ItemCollector:
         # "Anna agreed to ask" is no decision, unless the meeting voted on it.
         has_vote = vocabulary.mentions(_VOTED, line.text)
         others = []
-        for sentence in prose.split_statements(line.text):
+        padded = ["", *prose.split_statements(line.text), ""]
+        for before, sentence, after in zip(
+            padded, padded[1:], padded[2:], strict=False
+        ):
+            topic = prose.only_noun(before, self._reader.people) or self._topic_of(line)
             is_statement = not (sentence[MAX_ITEM_LENGTH:] or sentence.endswith("?"))
             is_task = is_statement and self._is_commitment(sentence)
             if not is_task or has_vote or self._assembly.agrees(sentence):
                 others.append(sentence)
-            if is_statement and self._add_assigned(sentence, line):
+            task = with_next_deadline(sentence, after, self._reader)
+            if is_statement and self._add_assigned(task, line, topic):
                 continue
             is_request = loose.is_request(sentence[:MAX_ITEM_LENGTH])
             has_room = len(self._guessed_actions) < MAX_GUESSES
             if (is_statement or is_request) and has_room:
-                self._add_loose_task(sentence, line, is_commitment=is_task)
+                self._add_loose_task(task, line, topic, is_commitment=is_task)
         self._add_prose(" ".join(others))
 
     def _add_loose_task(
-        self, sentence: str, line: NotesLine, *, is_commitment: bool
+        self, sentence: str, line: NotesLine, topic: str, *, is_commitment: bool
     ) -> None:
         """Tick "Jo books the room", and only suggest what is less definite."""
         is_dated = has_owner_and_deadline(sentence, self._reader)
@@ -510,7 +524,8 @@ class ItemCollector:
             is_dated = has_owner_and_deadline(sentence, self._reader)
         elif not (is_dated or is_commitment):
             return
-        action = with_topic(self._reader.read(sentence), self._topic_of(line))
+        actions = [with_topic(each, topic) for each in self._reader.read_all(sentence)]
+        action = actions[0]
         is_doubtful = (
             line.is_struck
             or is_conditional
@@ -521,15 +536,15 @@ class ItemCollector:
         # Any two of a deadline, a known verb and a member as the subject will do.
         signs = (is_dated, is_task, sentence == planned and bool(action.owners))
         if sum(signs) > 1 and not is_doubtful:
-            self._assigned.append(action)
+            self._assigned += actions
         else:
-            self._guessed_actions.append(replace(action, selected=False))
+            self._guessed_actions += [replace(each, selected=False) for each in actions]
 
     def _is_title(self, sentence: str) -> bool:
         """Whether notes open like "Port logistics SIG", in which "Port" is no owner."""
         return not self._previous and bool(_GROUP_NAME.match(sentence))
 
-    def _add_assigned(self, sentence: str, line: NotesLine) -> bool:
+    def _add_assigned(self, sentence: str, line: NotesLine, topic: str) -> bool:
         """Add the tasks of a sentence like "Anna to write it", if Anna is a member."""
         if self._assembly.speaks_german:  # where "will" means "wants"
             return False
@@ -538,11 +553,11 @@ class ItemCollector:
         found = prose.find_assignment(sentence, people)
         if found is None or line.is_struck or self._assigned[MAX_ITEMS:]:
             return False
-        topic, task = found
+        label, task = found
         for action in read_tasks(task, self._reader):
             is_new = self._is_ahead(action) or self._section is not NotesSection.REVIEW
             firm = replace(action, selected=is_new and not action.is_done)
-            self._assigned.append(with_topic(firm, topic or self._topic_of(line)))
+            self._assigned.append(with_topic(firm, label or topic))
         return True
 
     def _topic_of(self, line: NotesLine) -> str:
@@ -594,12 +609,23 @@ class ItemCollector:
             self._item = line
 
 
-def _entries_of(line: NotesLine, section: NotesSection) -> list[NotesLine]:
-    """Split a review's paragraph if several of its sentences report finished work."""
+def _entries_of(
+    line: NotesLine, section: NotesSection, people: NameRecogniser
+) -> list[NotesLine]:
+    """Split a review's paragraph after finished work, if more work follows."""
     is_review = section is NotesSection.REVIEW
     sentences = prose.split_statements(line.text) if is_review else []
     if sum(map(is_reported_done, sentences)) > 1:
         return [replace(line, text=sentence) for sentence in sentences]
+    for at, (last, following) in enumerate(pairwise(sentences), start=1):
+        is_result = vocabulary.mentions(
+            signals.RESULT, last
+        ) and not signals.is_doubtful(last)
+        if is_result and prose.find_assignment(following, people):
+            parts = (sentences[:at], sentences[at:])
+            report, task = map(" ".join, parts)
+            topic = prose.only_noun(report, people)
+            return [replace(line, text=report), replace(line, text=task, topic=topic)]
     return [line]
 
 

@@ -16,6 +16,11 @@ _QUESTION_TO_ALL = re.compile(
     r"(?:Can|Could|Would) (?:(?:each|every) (?:cluster|member|one of you|of you)"
     r"|every(?:one|body)|you all|all(?: clusters| members| of you)?) (?:please )?(.+)"
 )
+_INSTRUCTION_TO_ALL = re.compile(
+    r"(?i)(?:(?:\w+ ){0,2}(?:for|to) (?:all|everyone): (?:please )?"
+    r"|(?:.*, )?(?:please all|all please) "
+    r"|for (?:the )?next (?:time|meeting),? (?:all|everyone) )(\w+?)s?\b(.+)"
+)
 _PLEASE = re.compile(r"Please,? (?!find|note|see|let me know|be |do not|don.t)(.+)")
 _BE = r"(?:['\u2019][sm]| is| am| are)"
 _WILL = (
@@ -28,10 +33,11 @@ _TASK = re.compile(
     r"(?:^|(?<=[:,;>→] )|(?<=@)|(?<= so )|(?<= and ))"
     r"(?P<owner>[A-ZÀ-Þ]\w*(?: (?:and )?[A-ZÀ-Þ]\w*)?|\w+)"
     rf"(?:(?P<future>{_WILL})"
-    rf"|(?P<noun> [-=]?>| →|{_BE} (?:responsible for|in charge of)| undertook)"
+    rf"|(?P<noun> [-=]?>| →|{_BE} (?:responsible for|in charge of)"
+    r"| undertook| volunteered for)"
     rf"|(?P<continuous>{_BE})"
     r"|(?P<label>:| [-\u2013]))?"
-    rf" {_ADVERBS}(?=(?P<task>[a-z]\S* .+))"
+    rf" {_ADVERBS}(?=(?P<task>[a-z]\S*(?: .+|(?<=\w)$)))"
 )
 _CONTINUOUS = (
     r"^(?!(?:hav|hop|try|leav|wait|work|look|miss|see|think|keep)ing)\w{3,}ing"
@@ -70,6 +76,10 @@ def find_task(sentence: str, people: NameRecogniser) -> str:
     """Reword "Anna books the room" as "Anna will book the room"; else return ""."""
     if request := _QUESTION_TO_ALL.match(sentence):
         return f"All will {request[1].partition('?')[0]}"
+    if (request := _INSTRUCTION_TO_ALL.match(sentence)) and starts_with_verb(
+        request[1]
+    ):
+        return f"All will {request[1]}{request[2]}"
     if (request := _PLEASE.match(sentence)) and starts_with_verb(request[1]):
         return request[1]
     for match in _TASK.finditer(_QUESTION.sub(r"\1 will ", sentence)):

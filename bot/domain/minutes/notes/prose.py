@@ -48,7 +48,7 @@ _IMPERSONAL = (
 _NOT_FOR_THE_REGISTER = f"{vocabulary.OPINION}|{signals.HANDOVER}"
 _AGREED_OPINION = rf" (?:that )?(?:this|it) (?:(?:is|would be) )?{vocabulary.OPINION}\b"
 _ASSIGNS = re.compile(
-    r" (?:(?:is going |volunteered )?to|will)"
+    r" (?:(?:is going |volunteered |(?:has )?agreed |promised )?to|will)"
     r" (?!(?:the|an?|all|be(?! \w+ing)|have been) )[a-z]"
 )
 _AFTER_TOPIC = re.compile(r"^|[:;,] (?:so |and )?| (?:[-\u2013\u2014→]|[-=]+>) ")
@@ -108,6 +108,14 @@ _WORK = re.compile(
 )
 _NEW_WORK = f"(?!asked)(?:{vocabulary.UNDERTAKING})|please|promised|assigned|tasked"
 _NEXT_STEP = re.compile(r",? and (?P<owner>(?:[A-ZÀ-Þ]\w+ ){1,2})?(?=will )")
+_AFTER_NOUN = "|".join(
+    sorted(vocabulary.FILLERS | vocabulary.NOT_NAMES - vocabulary.VERBS)
+)
+_NOUN_PHRASE = re.compile(
+    rf"(?i)\b(?:the|an?|our) (\w\w+(?: (?!(?:{_AFTER_NOUN}|{signals.PAST}|was|were"
+    r"|ha[sd]|have|last|yesterday|today|still|looks|\w+ly)\b)\w+){0,2})"
+)
+_SHORT_LABEL = re.compile(r"(\w+(?: \w+){0,2}): ")
 _PROMISE = re.compile(r"(\w+) (?:was|is) [\w ,]+ s?he promised (?:\w+ ){0,3}?to (.+)")
 _NO_PROGRESS = (
     "no (?:news|update|progress)|not (?:yet )?(?:done|finished|ready|started)"
@@ -233,6 +241,15 @@ def find_assignment(sentence: str, people: NameRecogniser) -> tuple[str, str] | 
             is_doubtful |= vocabulary.mentions(_ABOUT_THE_GROUP, task)
             return None if is_doubtful or is_announcement(task) else (topic, task)
     return None
+
+
+def only_noun(sentence: str, people: NameRecogniser) -> str:
+    """Return what "it" may refer to: "the flyer", if a sentence names nothing else."""
+    label = _SHORT_LABEL.match(sentence)
+    if label and not people.is_person(label[1]):
+        return label[1]
+    nouns = _NOUN_PHRASE.findall(sentence[:_MAX_TOPIC])
+    return nouns[0] if len(nouns) == 1 else ""
 
 
 def begins_with_agreement(sentence: str) -> bool:

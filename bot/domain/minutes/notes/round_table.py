@@ -5,12 +5,15 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
 from bot.domain.group.owners import means_everyone
+from bot.domain.minutes.notes import signals
 from bot.domain.minutes.notes.lines import NotesLine
 from bot.domain.minutes.notes.people import NameRecogniser
+from bot.domain.minutes.notes.vocabulary import REFERS_BACK, mentions
 
 _WILL = re.compile(r"(?:(?:[Ss]he|[Hh]e) w|[Ww])ill (?:also )?([a-z][^?]+)")
 _LABEL = re.compile(r"([^:]{1,40}?)(?::| [-\u2013]) ")
 _NEXT_TASK = re.compile(r"(?<=\. )(?:He|She|(?:Next|Now|Then),? s?he)(?= will )")
+_AFTER_RESULT = re.compile(r"[,;] (?:and )?(?:s?he )?(?=will (?!be )[a-z]+ )")
 _OTHER_NAME = re.compile(r"[a-z,] [A-ZÀ-Þ][a-z]")
 _ORGANISATION = re.compile(r"\b[Tt]he(?: [A-ZÀ-Þ]\w+){2,}")
 
@@ -35,6 +38,9 @@ def with_speakers(
 def _without_pronoun(text: str, people: NameRecogniser) -> str:
     """Name the owner in "Anna: it is ready. She will test it", if no one else is."""
     label = _LABEL.match(text)
+    if label and (speaker := _members_in(label[1], people)):
+        report, *task = split_after_result(text)
+        text = f"{report}. {speaker} {task[0]}" if task else text
     pronoun = _NEXT_TASK.search(text) if label else None
     if not (label and pronoun):
         return text
@@ -42,6 +48,14 @@ def _without_pronoun(text: str, people: NameRecogniser) -> str:
         return text
     speaker = _members_in(label[1], people) or pronoun[0]
     return text[: pronoun.start()] + speaker + text[pronoun.end() :]
+
+
+def split_after_result(sentence: str) -> list[str]:
+    """Split "survey finished, will write a summary" into the report and the task."""
+    report, *task = _AFTER_RESULT.split(sentence, maxsplit=1)
+    if not task or signals.is_doubtful(report) or mentions(REFERS_BACK, task[0]):
+        return [sentence]
+    return [report, *task] if mentions(signals.RESULT, report) else [sentence]
 
 
 def _members_in(text: str, people: NameRecogniser) -> str:

@@ -49,6 +49,7 @@ HANDOVER = any_of(r"""(?:tak\w+|took|hand\w*) (?:\w+ ){0,3}?over, reassigned,
 CHANGE = any_of(rf"""{HANDOVER}, postpon\w+, delayed, pushed, slipped, extended, moved,
     held over, new (?:date|deadline|time), needs? (?:until|till), more time,
     try(?:ing)? again, we (?:move|push|shift|extend) (?:it|this|that|them)""")
+RESULT = f"{vocabulary.DONE}|(?!{CHANGE}){PAST}"
 DAY = rf"\d\d?(?:th|[./] ?\d+|(?: of)? (?:{'|'.join(month_abbr[1:]).lower()})\w*)"
 _IN_DOUBT = (
     rf"{vocabulary.RESERVATION}|{vocabulary.HEDGE}|not|\w+n['\u2019]t"

@@ -11,6 +11,7 @@ from bot.domain.actions.numbers import listed_numbers
 from bot.domain.meetings import Meeting
 from bot.domain.minutes import outcomes, questions
 from bot.domain.minutes.candidates import Candidate, candidates_of
+from bot.domain.minutes.citations import after_title
 from bot.domain.minutes.comment_cells import with_hints
 from bot.domain.minutes.completion import Progress
 from bot.domain.minutes.corrections import action_values
@@ -182,15 +183,26 @@ def _without_citations(
     if draft.is_template or not possible:
         return draft
     reports = _reports(draft, actions, history, key_of)
-    cited = {n for each in reports if each.is_cited for n in each.action.numbers}
-    citing = [i for i in possible if cited.intersection(listed_numbers(i.row or "")[0])]
+    cited = [each.action for each in reports if each.is_cited]
+    citing = [i for i in possible if any(_only_cites(i, action) for action in cited)]
     return replace(draft, items=tuple(i for i in draft.items if i not in citing))
 
 
 def _may_only_cite(item: NotesItem) -> bool:
-    # Otherwise the report would become the action's title.
-    is_unlinked = not item.numbers or "text" in item.changed_fields
-    return bool(item.row) and is_unlinked and not (item.is_done or sets_task(item))
+    is_known = item.row or item.numbers or item.choices or item.is_review
+    return bool(is_known) and not (item.is_decision or item.is_done)
+
+
+def _only_cites(item: NotesItem, action: NotesItem) -> bool:
+    """Whether an item has a report as its text, or else changes nothing."""
+    remark = after_title(item.text, action.outcome.text)
+    if remark is not None:
+        has_status = item.is_open or item.is_carried_forward
+        has_change = any(getattr(item, name) for name in item.changed_fields)
+        return bool(remark) or not (has_status or has_change or item.choices)
+    is_cited = not {*action.numbers}.isdisjoint(listed_numbers(item.row or "")[0])
+    is_report = not item.numbers or "text" in item.changed_fields
+    return is_cited and is_report and not sets_task(item)
 
 
 def _stated_numbers(draft: NotesDraft) -> set[int]:

@@ -1,0 +1,120 @@
+"""A chair can copy the agenda's list of actions, and type a remark at each."""
+
+import pytest
+
+from support.meetings.monthly_minutes import after_first_minutes, owner_of
+
+pytestmark = pytest.mark.extended
+
+TITLES = (
+    "Write the chapter on barriers",
+    "Interview two night nurses",
+    "Find a speaker",
+    "Order the banner",
+    "Send the invitations",
+)
+FIRST = "Actions\n" + "\n".join(f"- {t} (Piet, by 1 February 2027)" for t in TITLES)
+REMARKS = (
+    "Piet sent it on Monday",
+    "One left, new date 1 March",
+    "Anna takes this over",
+    "We drop this",
+    "Not yet",
+)
+LAYOUTS = (
+    "• A-{number} {title} - {remark}",
+    "• A-{number} {title}: {remark}",
+    "A-{number} {title}. {remark}.",
+    "• A-{number} {title}\n{remark}.",
+    "• A-{number} {title}\n   - {remark}",
+    "- {title} - {remark}",
+    "- {title} (Piet)\n  {remark}.",
+    "- {title} (Piet, 1 February)\n{remark}.",
+    "{title}\n{remark}.\n",
+    "A-{number} {title}\n\n{remark}.\n",
+)
+EXPECTED = [
+    ("done", "Piet Sousa", "2027-02-01"),
+    ("open", "Piet Sousa", "2027-03-01"),
+    ("open", "Anna Tamm", "2027-02-01"),
+    ("cancelled", "Piet Sousa", "2027-02-01"),
+    ("open", "Piet Sousa", "2027-02-01"),
+]
+
+
+@pytest.fixture
+def group(database):
+    return after_first_minutes(database, FIRST)
+
+
+def notes(layout):
+    lines = (
+        layout.format(number=number, title=title, remark=remark)
+        for number, (title, remark) in enumerate(zip(TITLES, REMARKS, strict=True), 1)
+    )
+    return "\n".join(["Review of actions", *lines])
+
+
+def save(group, text):
+    view = group.preview(2, text)
+    assert not view.draft.overlooked
+    assert not any(item.is_asked for item in view.draft.items)
+    group.confirm(view)
+
+
+def states(group):
+    return [(a.status, owner_of(a), str(a.due_on)) for a in group.actions()]
+
+
+@pytest.mark.parametrize(
+    "layout", [pytest.param(LAYOUTS[0], marks=pytest.mark.essential), *LAYOUTS[1:]]
+)
+def test_each_remark_is_applied_and_the_titles_stay(group, layout):
+    save(group, notes(layout))
+
+    assert states(group) == EXPECTED
+    assert tuple(action.title for action in group.actions()) == TITLES
+    assert not group.decisions()
+
+
+@pytest.mark.parametrize("layout", LAYOUTS)
+def test_resent_notes_change_nothing_else(group, layout):
+    save(group, notes(layout))
+
+    save(group, f"{notes(layout)}\n\nAction: Anna to order lunch")
+
+    assert states(group)[:-1] == EXPECTED
+    assert [action.title for action in group.actions()] == [*TITLES, "Order lunch"]
+
+
+@pytest.mark.parametrize(
+    "report",
+    [
+        "- A-1 Write the chapter on barriers - sent.",
+        "- Write the chapter on barriers - sent.",
+        "- A-1 Write the chapter on barriers\n  Finished.",
+        "- Piet sent the chapter.",
+    ],
+)
+def test_task_after_a_finished_action_is_new(group, report):
+    save(group, f"Review of actions\n{report} Anna will review it by 1 March.")
+
+    assert states(group)[0] == EXPECTED[0]
+    assert group.actions()[-1].title == "Review it (chapter)"
+    assert states(group)[-1] == ("open", "Anna Tamm", "2027-03-01")
+
+
+def test_next_topic_is_no_remark_on_the_last_action(group):
+    text = "Review of actions\nA-4 Order the banner\nAnna presented the budget."
+
+    draft = group.preview(2, text).draft
+
+    assert not any(item.report for item in draft.to_review)
+
+
+def test_longer_task_does_not_cite_an_action(group):
+    save_text = "Actions\n- Find a speaker for the fair in Graz by 3 May (Anna)"
+
+    (item,) = group.preview(2, save_text).draft.items
+
+    assert item.text == "Find a speaker for the fair in Graz"

@@ -1,0 +1,121 @@
+"""Each task in a line gets its own owner, title and date, and none is lost."""
+
+import pytest
+
+from support.meetings.monthly_minutes import after_first_minutes
+
+pytestmark = pytest.mark.extended
+
+KEYS = {
+    "T0PLAYGROUND.UMEMBER": "Anna",
+    "T0PLAYGROUND.UOTHER": "Piet",
+    "T0PLAYGROUND.UCHAIR": "Zora",
+    "*": "all",
+}
+
+
+@pytest.fixture
+def group(database):
+    return after_first_minutes(database, "Action: Anna to interview the nurses")
+
+
+def tasks(group, text):
+    """Return the ticked new tasks, each as its owners, title and any date."""
+    items = group.preview(2, f"We had a long talk.\n\n{text}").draft.items
+    return [
+        " ".join(
+            [*(KEYS[key] for key in item.owners), item.text, f"{item.due:%-d/%-m}"]
+            if item.due
+            else [*(KEYS[key] for key in item.owners), item.text]
+        )
+        for item in items
+        if item.selected and not item.numbers
+    ]
+
+
+def test_line_with_several_owners_has_a_task_for_each(group):
+    cases = {
+        "Actions: flyer (Anna, 3 March), poster (Piet), budget (Zora)": [
+            "Anna Flyer 3/3",
+            "Piet Poster",
+            "Zora Budget",
+        ],
+        "New: flyer (Anna), poster (Piet).": ["Anna Flyer", "Piet Poster"],
+        "Next steps: Anna - flyer; Piet - poster; me - budget.": [
+            "Anna Flyer",
+            "Piet Poster",
+            "Zora Budget",
+        ],
+        "To do: Anna books the room, all send a logo by 1 March.": [
+            "Anna Book the room",
+            "all Send a logo 1/3",
+        ],
+        "Anna books the room and Piet orders lunch, both by 1 March.": [
+            "Anna Book the room 1/3",
+            "Piet Order lunch 1/3",
+        ],
+    }
+    for text, expected in cases.items():
+        assert tasks(group, text) == expected, text
+
+
+def test_people_in_a_task_do_not_split_it(group):
+    for text in (
+        "Action: Zora to ask Anna and Piet to send a logo",
+        "Action: Zora to send the draft to Anna, Piet and all partners",
+        "Action: Zora to order flyers (Italian), posters (French)",
+    ):
+        assert len(tasks(group, text)) == 1, text
+
+
+def test_deadline_in_the_next_sentence_belongs_to_the_task(group):
+    for deadline in ("Deadline 10 March.", "Deadline: 10 March", "By 10 March."):
+        text = f"Piet will book the hotel. {deadline}"
+        assert tasks(group, text) == ["Piet Book the hotel 10/3"], text
+
+
+def test_other_next_sentence_is_no_deadline(group):
+    text = "Piet will book the hotel. By train it takes an hour."
+
+    assert tasks(group, text) == ["Piet Book the hotel"]
+
+
+def test_instruction_to_all_is_a_task(group):
+    for text in (
+        "Homework for all: bring one example.",
+        "For next time, everyone brings one example.",
+        "It is your turn, please all bring one example.",
+    ):
+        assert tasks(group, text) == ["all Bring one example"], text
+
+
+def test_news_for_all_is_no_task(group):
+    assert tasks(group, "Good news for all: the grant has come.") == []
+
+
+def test_member_who_agrees_to_a_task_gets_it(group):
+    assert tasks(group, "Anna agreed to draft the survey.") == ["Anna Draft the survey"]
+
+
+def test_vague_task_names_the_only_subject_before_it(group):
+    cases = {
+        "The press release is ready. Piet will send it.": "Send it (press release)",
+        "We need a moderator. Piet will do this.": "Do this (moderator)",
+        "Flyer: nice. Piet will print it.": "Print it (Flyer)",
+        "The mayor saw the flyer. Piet will print it.": "Print it",
+    }
+    for text, title in cases.items():
+        assert tasks(group, text) == [f"Piet {title}"], text
+
+
+def test_result_and_next_task_in_one_sentence(group):
+    text = "- Anna: interviews finished, will write a summary by 1 March"
+
+    assert tasks(group, text) == ["Anna Write a summary 1/3"]
+    assert [item.selected for item in group.preview(2, text).draft.to_review] == [True]
+
+
+def test_promise_to_finish_is_no_result(group):
+    text = "- Anna: interviews planned, will do them by 1 March"
+
+    assert not any(item.selected for item in group.preview(2, text).draft.to_review)
