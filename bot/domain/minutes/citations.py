@@ -1,10 +1,11 @@
-"""Recognise where free notes cite an action by its number or its full title."""
+"""Recognise where free notes cite an action by its number, its title or in a list."""
 
 import re
+from collections.abc import Callable
 from dataclasses import dataclass
 
 from bot.domain.actions.numbers import listed_numbers
-from bot.domain.minutes.completion import states_progress, stems, subject_of
+from bot.domain.minutes.completion import names_task, states_progress, stems, subject_of
 from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.people import strip_edges
 
@@ -15,19 +16,28 @@ _NUMBER = re.compile(
 )
 _SET_OFF = re.compile(r"$|[:.,;]| [^\w\s]")
 _OWNER_AND_DATE = re.compile(r" \(([A-ZÀ-Þ][\w /&]{1,40}|\d+ owners)(?:, [^(),]+)?\)")
-_NAME = re.compile(r"^[A-ZÀ-Þ]\w+ (?:ha(?:s|ve) )?$")
+_SUBJECT = r"\w+(?: \w+){0,3}?"
+_SEVERAL_SUBJECTS = re.compile(
+    rf"(?:Both )?((?:{_SUBJECT}, ){{0,5}}{_SUBJECT} and {_SUBJECT})"
+    r"(?:(?: are| were| have been)(?: both| all)?|:| -) "
+)
+_NO_SUBJECT = "has have was were she he already now"
 _OPENING_WORDS = 4
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Citation:
-    """The text before and after the ``numbers``, or the ``title``, of an action."""
+    """The text before and after the ``numbers``, or the ``title``, of an action.
+
+    ``name`` is its short name in "The flyer and the poster are done".
+    """
 
     title: str
     before: str = ""
     after: str = ""
     numbers: tuple[int, ...] = ()
     has_title: bool = False
+    name: str = ""
 
     @property
     def is_report(self) -> bool:
@@ -36,16 +46,14 @@ class Citation:
         is_on_topic = self.has_title or stems(self.title) & stems(self.after)
         return states_progress(self.before + (self.after if is_on_topic else opening))
 
-    @property
-    def report(self) -> str:
-        """The text with the title as its subject, unless it names only a part."""
+    def report(self, key_of: Callable[[str], str]) -> str:
+        """Return the text with the title as its subject, unless it has another."""
         if self.before.endswith("("):
             return self.before.removesuffix("(").rstrip() + self.after.removeprefix(")")
         if self.before:
             return f"{self.before}{self.title} {self.after}".replace(" .", ".")
-        subject = _NAME.sub("", subject_of(self.after))
-        is_whole = stems(subject) <= stems(self.title)
-        return f"{self.title}: {self.after}" if is_whole else self.after
+        is_other = has_other_subject(self.after, self.title, key_of)
+        return self.after if is_other else f"{self.title}: {self.after}"
 
 
 def find_citation(text: str, title: str) -> Citation | None:
@@ -58,9 +66,30 @@ def find_citation(text: str, title: str) -> Citation | None:
     if (remark := after_title(text, title)) is not None:
         return Citation(title=title, after=remark, has_title=True)
     if not numbers:
-        return None
+        return _in_list(text, title)
     after = rest if start else strip_edges(rest)
     return Citation(title=title, before=text[:start], after=after, numbers=numbers)
+
+
+def _in_list(text: str, title: str) -> Citation | None:
+    listed = _SEVERAL_SUBJECTS.match(text)
+    if listed is None:
+        return None
+    names = (
+        name for name in re.split(", | and ", listed[1]) if names_task(name, title)
+    )
+    name = next(names, "")
+    return (
+        Citation(title=title, after=text[listed.end() :], name=name) if name else None
+    )
+
+
+def has_other_subject(remark: str, title: str, key_of: Callable[[str], str]) -> bool:
+    """Whether a remark gives the outcome of something else: "Budget approved"."""
+    subject = subject_of(remark)
+    words = (word for word in subject.split() if not key_of(word.strip(":,")))
+    is_known = stems(" ".join(words)) <= stems(f"{title} {_NO_SUBJECT}")
+    return subject != remark and not is_known
 
 
 def cites_number(text: str) -> bool:

@@ -62,6 +62,7 @@ _FRACTION = rf"so far|\d+(?= ?%)|({_FEW}) (?:out )?of (?:the )?(?!\1)(?:{_FEW})"
 _IN_PLACE = any_of("""in(?! on| the middle| touch| contact| charge), out, up, through,
     available, working(?! on)""")
 _OUTCOME = any_of(rf"""{signals.PAST}, {vocabulary.DONE}, ready, live, online, ok,
+    (?<=: )yes(?=\W*$),
     ha(?:s|ve) (?:now |them )?all, final(?![ -]\w),
     (?:is|are|been) (?:now |all |finally |already )?{_IN_PLACE}""")
 _UNFINISHED = any_of(rf"""{signals.CHANGE}, (?<!the ){vocabulary.OPEN}(?<!new),
@@ -223,7 +224,7 @@ def _drops(sentence: str, task: str) -> bool:
     subject = report[1] or report[2]
     # A reason that names the task lets the rest use any one of its words.
     is_explained = stems(reason) & main_stems(task) and stems(subject) <= stems(task)
-    return _names(subject, task) or bool(is_explained)
+    return names_task(subject, task) or bool(is_explained)
 
 
 def _finishes(sentence: str, task: str) -> bool:
@@ -233,9 +234,9 @@ def _finishes(sentence: str, task: str) -> bool:
     if any(_states_result(clause, task) for clause in _CLAUSE_END.split(sentence)):
         return True
     if labelled := _LABELLED_DONE.fullmatch(sentence):
-        return _names(labelled[1], task)
+        return names_task(labelled[1], task)
     report = _IS_FINISHED.match(sentence)
-    if report and _names((report[1] or report[2]).rpartition(", so ")[2], task):
+    if report and names_task((report[1] or report[2]).rpartition(", so ")[2], task):
         return True
     verb, _, rest = task.partition(" ")
     last_step = task.rpartition(" and ")[2]
@@ -251,8 +252,8 @@ def _finishes(sentence: str, task: str) -> bool:
             result = re.split(",| and ", sentence[participle.end() :])[0]
             # "Anna updated the group on the website" doesn't update the website.
             if participle["subject"]:
-                is_named &= _names(_PREPOSITION.split(result)[0], task)
-            return is_named or _names(result, task)
+                is_named &= names_task(_PREPOSITION.split(result)[0], task)
+            return is_named or names_task(result, task)
     if report and report[2]:  # "the outline of the summary" isn't the summary
         is_named &= bool(stems(report[2].partition(" of ")[0]) & stems(task))
     return is_named and bool(report)
@@ -270,7 +271,7 @@ def _states_result(clause: str, task: str) -> bool:
     )
     if stated is None or _has_steps(task):
         return False
-    return _names(stated[1] or stated[2], task)
+    return names_task(stated[1] or stated[2], task)
 
 
 def results_of(task: str) -> str:
@@ -303,7 +304,7 @@ def _quantities(text: str) -> set[str]:
     return {word.lower() for word in _QUANTITY.findall(text)}
 
 
-def _names(phrase: str, task: str) -> bool:
+def names_task(phrase: str, task: str) -> bool:
     """Whether a phrase has only a task's words, including its verb or its object."""
     words = stems(phrase)
     return words <= stems(task) and bool(words & main_stems(task))

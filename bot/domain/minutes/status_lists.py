@@ -1,11 +1,11 @@
 """Rewrite tables and lists of how actions stand as one report per line."""
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import chain, filterfalse, pairwise, takewhile
 
-from bot.domain.minutes.citations import cites_number, find_citation
+from bot.domain.minutes.citations import cites_number, find_citation, has_other_subject
 from bot.domain.minutes.completion import (
     is_unfinished,
     overlaps,
@@ -13,6 +13,7 @@ from bot.domain.minutes.completion import (
     stems,
 )
 from bot.domain.minutes.notes import signals, tables, vocabulary
+from bot.domain.minutes.notes.actions import CARRIED_MARK
 from bot.domain.minutes.notes.lines import NotesLine, read_row
 from bot.domain.minutes.notes.people import starts_with_verb
 from bot.domain.minutes.notes.prose import MAX_PARAGRAPH, split_statements
@@ -32,13 +33,15 @@ _MAX_POINTS = 20
 _NO_LINE = NotesLine(text="")
 
 
-def report_lines(text: str, titles: Sequence[str]) -> Iterator[str]:
+def report_lines(
+    text: str, titles: Sequence[str], key_of: Callable[[str], str]
+) -> Iterator[str]:
     """Yield each line of notes with the subject or status that its layout implies.
 
-    ``titles`` are those of the open actions.
+    ``titles`` are those of the open actions, and ``key_of`` finds a member by name.
     """
     status = ""
-    lines = _with_details([*_read(text)], titles)
+    lines = _with_details([*_read(text)], titles, key_of)
     for previous, line in pairwise(chain([_NO_LINE], lines)):
         if _starts_list(line, is_in_list=bool(status)):
             status = line.text.removesuffix(":")
@@ -59,20 +62,20 @@ def _read(text: str) -> Iterator[NotesLine]:
         # A pair of tildes strikes words out.
         if len(raw) > MAX_PARAGRAPH or raw.count("~") > 1:
             continue
-        line = read_row(raw)
+        line = read_row(CARRIED_MARK.sub("", raw))
         if line.text and not line.is_struck:
             yield replace(line, follows_blank=not above.strip())
 
 
 def _with_details(
-    lines: Sequence[NotesLine], titles: Sequence[str]
+    lines: Sequence[NotesLine], titles: Sequence[str], key_of: Callable[[str], str]
 ) -> Iterator[NotesLine]:
     """Join the name of an action and what is written beneath it."""
     at = 0
     while at < len(lines):
         line = lines[at]
         at += 1
-        if details := _details(line, lines[at : at + _MAX_POINTS], titles):
+        if details := _details(line, lines[at : at + _MAX_POINTS], titles, key_of):
             at += len(details)
             points = ". ".join(map(_as_point, details))
             line = replace(line, text=f"{line.text.removesuffix(':')}: {points}")
@@ -80,12 +83,15 @@ def _with_details(
 
 
 def _details(
-    line: NotesLine, below: Sequence[NotesLine], titles: Sequence[str]
+    line: NotesLine,
+    below: Sequence[NotesLine],
+    titles: Sequence[str],
+    key_of: Callable[[str], str],
 ) -> Sequence[NotesLine]:
     """Return the points under an action's name, or the remark under its full title."""
     children = [*takewhile(lambda each: each.indent > line.indent, below)]
     if title := _title_in(line, titles):
-        return children or _remark(title, below, titles)
+        return children or _remark(title, below, titles, key_of)
     is_name = children and (line.is_short or not states_progress(line.text))
     if is_name and any(overlaps(stems(line.text), stems(each)) for each in titles):
         return children
@@ -100,17 +106,25 @@ def _title_in(line: NotesLine, titles: Iterable[str]) -> str:
 
 
 def _remark(
-    title: str, below: Sequence[NotesLine], titles: Sequence[str]
+    title: str,
+    below: Sequence[NotesLine],
+    titles: Sequence[str],
+    key_of: Callable[[str], str],
 ) -> Sequence[NotesLine]:
     """Return the line beneath a title, unless it begins another subject."""
     first, second, *_ = *below, _NO_LINE, _NO_LINE
-    is_other = first.is_bullet or first.is_title or first.cells
-    if is_other or cites_number(first.text) or _title_in(first, titles):
+    is_no_prose = first.is_bullet or first.is_title or first.cells
+    if is_no_prose or cites_number(first.text) or _title_in(first, titles):
         return []
     if not states_progress(first.text):
         return []
-    nouns = stems(" ".join(_NOUN.findall(split_statements(first.text)[0])))
-    return [first] if nouns <= stems(title) or _title_in(second, titles) else []
+    if _title_in(second, titles):
+        return [first]
+    # After the last action, the line may be about all of them or the next topic.
+    opening = split_statements(first.text)[0]
+    nouns = stems(" ".join(_NOUN.findall(opening)))
+    is_other = has_other_subject(opening, title, key_of) or mentions("^all", opening)
+    return [] if is_other or not nouns <= stems(title) else [first]
 
 
 def _as_point(line: NotesLine) -> str:

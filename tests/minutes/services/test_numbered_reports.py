@@ -166,3 +166,19 @@ def test_resent_notes_raise_no_questions(group):
     assert not any(item.is_asked for item in resent.draft.items)
     assert list(group.statuses()) == ["open", "open", "open", "done", "open"]
     assert str(group.actions()[1].due_on) == "2027-03-15"
+
+
+def test_sentence_with_several_subjects_reports_on_each(group):
+    for text in (
+        "The chapter and the invitations are done.",
+        "Chapter, budget and invitations: done",
+    ):
+        assert changes(group, text) == {(1,): "done", (4,): "done"}, text
+
+
+def test_subject_that_fits_two_actions_closes_neither(database):
+    group = after_first_minutes(
+        database, f"{FIRST}\n- Anna to write the chapter on costs"
+    )
+
+    assert changes(group, "The chapter and the invitations are done.") == {(4,): "done"}

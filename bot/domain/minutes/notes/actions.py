@@ -29,6 +29,10 @@ from bot.domain.minutes.notes.vocabulary import pattern
 _REFERENCE = re.compile(r"[(\[]?\bA-0*(\d{1,6})\b[)\]]?")
 # As the agenda marks an action for all clusters.
 _OWNER_COUNT = re.compile(r" \(\d+ owners\)")
+# As the agenda marks an action that has been open for some months.
+CARRIED_MARK = re.compile(
+    r" (?::arrows_counterclockwise:|\U0001f504) _?carried over (?:twice|\w+ times)_?"
+)
 _NUMBERING = re.compile(
     r"(?:A[IP]? ?|#)?\d[\d./-]{0,8}(?:[:)]|\.| -) (?!\d)|A[IP]?\d[\d.-]* (?![a-z])"
 )
@@ -101,7 +105,7 @@ class ActionReader:
 
     def read(self, text: str, owners: tuple[str, ...] = ()) -> ProposedAction:
         """Read an item without its marker; ``owners`` are those the marker names."""
-        text = self.people.with_author(text)[:MAX_ITEM_LENGTH]
+        text = CARRIED_MARK.sub("", self.people.with_author(text)[:MAX_ITEM_LENGTH])
         if text.startswith("I "):
             text = loose.find_task(text, self.people) or text
         text = prose.without_report(_BY_NEXT_MEETING.sub("", text), self.people)

@@ -24,13 +24,8 @@ from bot.domain.minutes.notes.people import starts_with_verb
 from bot.domain.minutes.notes.prose import reports_ongoing_work
 from bot.domain.minutes.notes.vocabulary import mentions
 from bot.domain.minutes.plain_changes import with_plain_changes
-from bot.domain.minutes.reports import (
-    Report,
-    continues_task,
-    find_reports,
-    is_report,
-    sets_task,
-)
+from bot.domain.minutes.report_items import continues_task, is_report, sets_task
+from bot.domain.minutes.reports import Report, find_reports
 from bot.domain.minutes.shares import split_by_cluster
 from bot.domain.minutes.text_changes import is_new_text
 from bot.services.group import owners
@@ -183,8 +178,7 @@ def _without_citations(
     if draft.is_template or not possible:
         return draft
     reports = _reports(draft, actions, history, key_of)
-    cited = [each.action for each in reports if each.is_cited]
-    citing = [i for i in possible if any(_only_cites(i, action) for action in cited)]
+    citing = [i for i in possible if any(_only_cites(i, each) for each in reports)]
     return replace(draft, items=tuple(i for i in draft.items if i not in citing))
 
 
@@ -193,16 +187,19 @@ def _may_only_cite(item: NotesItem) -> bool:
     return bool(is_known) and not (item.is_decision or item.is_done)
 
 
-def _only_cites(item: NotesItem, action: NotesItem) -> bool:
+def _only_cites(item: NotesItem, report: Report) -> bool:
     """Whether an item has a report as its text, or else changes nothing."""
-    remark = after_title(item.text, action.outcome.text)
-    if remark is not None:
+    action = report.action
+    remark = after_title(item.cells.text, action.outcome.text)
+    if remark == "":
         has_status = item.is_open or item.is_carried_forward
         has_change = any(getattr(item, name) for name in item.changed_fields)
-        return bool(remark) or not (has_status or has_change or item.choices)
-    is_cited = not {*action.numbers}.isdisjoint(listed_numbers(item.row or "")[0])
+        is_own = item.numbers == action.numbers
+        return is_own and not (has_status or has_change)
+    has_number = not {*action.numbers}.isdisjoint(listed_numbers(item.row or "")[0])
     is_report = not item.numbers or "text" in item.changed_fields
-    return is_cited and is_report and not sets_task(item)
+    is_numbered_report = has_number and is_report and not sets_task(item)
+    return report.is_cited and bool(remark or is_numbered_report)
 
 
 def _stated_numbers(draft: NotesDraft) -> set[int]:

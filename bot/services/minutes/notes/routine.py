@@ -24,6 +24,7 @@ from bot.domain.minutes.notes.prose import (
     opens_with_all_present,
 )
 from bot.domain.minutes.notes.vocabulary import mentions
+from bot.domain.minutes.report_items import is_report
 from bot.services.group import owners
 from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import UserUnitOfWork
@@ -214,7 +215,7 @@ def _is_suggested(item: NotesItem) -> bool:
         ref.startswith(LAST_MINUTES)
         for ref in mentioned_approvals(f"{item.agenda_item}\n{item.text}")
     )
-    is_old = item.is_review and (reports.is_report(item) or not item.owners)
+    is_old = item.is_review and (is_report(item) or not item.owners)
     is_unsettled = item.is_decision and decides_nothing_now(item.text)
     is_remark = is_old or is_unsettled or mentions(NEXT_DATE, item.text)
     return is_open and not (is_ruled_out or is_remark or is_approval)

@@ -1,0 +1,64 @@
+"""Tell the items that only say how things stand from those that set a task."""
+
+import re
+
+from bot.domain.minutes.completion import stems
+from bot.domain.minutes.drafts import NotesItem
+from bot.domain.minutes.notes import signals
+from bot.domain.minutes.notes.people import starts_with_verb
+from bot.domain.minutes.notes.prose import gives_work
+from bot.domain.minutes.notes.vocabulary import mentions
+
+_FINITE_VERB = rf"(?:{signals.PAST}|is|are|was|were|ha(?:s|ve|d))"
+_STATEMENT = re.compile(
+    rf"(?i)(?:^(?:\w+ ){{0,2}}| [-\u2013] ){_FINITE_VERB}\b| (?:is|was) |[.:] \w"
+)
+# The first word may be a noun: "List of courses: ...", "Call for papers was sent".
+_HAS_SUBJECT = re.compile(r"\w+ (?:for|of) \w+(?: is| was|:) ")
+# Such a task has no object of its own, at most the topic that it was found under.
+_CONTINUATION = re.compile(
+    r"(?:Do|Finish|Complete|Have)(?: it| them)?(?: instead)?(?= \(| of |$)"
+)
+
+
+def sets_task(item: NotesItem) -> bool:
+    """Whether an item is an instruction with a subject of its own."""
+    return _is_instruction(item) and " " in item.text and not continues_task(item)
+
+
+def _is_instruction(item: NotesItem) -> bool:
+    return starts_with_verb(item.text) and not _HAS_SUBJECT.match(item.text)
+
+
+def is_report(item: NotesItem) -> bool:
+    """Whether an item only says how things stand, and so sets no new task."""
+    is_instruction = _is_instruction(item)
+    if continues_task(item) or (item.has_free_status and not is_instruction):
+        return True
+    if not item.is_review:
+        is_fact = item.is_done or mentions(rf"(?<= ){_FINITE_VERB}", item.text)
+        return is_fact and not (is_instruction or gives_work(item.text))
+    if item.choices and (item.is_done or item.is_open):
+        return True
+    if is_instruction:
+        is_task = bool(item.owners) or not re.search(": | - ", item.text)
+    else:
+        is_task = bool(item.owners) and not _STATEMENT.search(item.text)
+    return not is_task and (item.is_done or item.is_open or not item.selected)
+
+
+def continues_task(item: NotesItem) -> bool:
+    """Whether an item is like "Finish it", and so only says who goes on with a task."""
+    return bool(_CONTINUATION.match(item.text))
+
+
+def has_continuation(text: str, item: NotesItem) -> bool:
+    """Whether a text has the words of an item such as "Finish it"."""
+    phrase = _CONTINUATION.match(item.text)
+    return phrase is not None and mentions(phrase[0].lower(), text)
+
+
+def verb_of(action: NotesItem) -> set[str]:
+    """Return the stem of a task's verb, if it begins with one."""
+    task = action.outcome.text
+    return stems(task.partition(" ")[0]) if starts_with_verb(task) else set()

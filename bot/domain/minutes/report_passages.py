@@ -1,0 +1,257 @@
+"""Split free notes into the passages that may report on an action."""
+
+import re
+from calendar import month_name
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from functools import partial
+from itertools import islice, takewhile
+
+from bot.domain.minutes.citations import Citation, cites_number, find_citation
+from bot.domain.minutes.completion import (
+    is_unfinished,
+    overlaps,
+    states_progress,
+    stems,
+)
+from bot.domain.minutes.drafts import NotesItem
+from bot.domain.minutes.notes import signals
+from bot.domain.minutes.notes.prose import NEXT_DATE, split_statements
+from bot.domain.minutes.notes.round_table import split_after_result
+from bot.domain.minutes.notes.vocabulary import mentions
+from bot.domain.minutes.report_items import has_continuation, is_report, sets_task
+from bot.domain.minutes.status_lists import report_lines
+
+_DELAYED = r"(?:not|\w+n.t) .* (?:will|(?:expects|hopes) to) (?:\w+ ){1,2}(?:it|them)"
+_ALTERS = f"{signals.CHANGE}|{signals.CALLED_OFF}|{_DELAYED}"
+_MAX_LINES = 300
+_MAX_SENTENCES = 4
+_FEW_WORDS = 3
+_PRONOUN = "it|him|her|myself"
+_OBJECT = re.compile(r"\w+ (?:the|an?|her|his|our) (?!rest|other|remain|last|miss)(.+)")
+_NEXT_SUBJECT = re.compile(
+    r"(?<=,) (?=and the |(?:and|but|while) [A-ZÀ-Þ]\w)"
+    rf"| (?=(?:and|but|while) [A-ZÀ-Þ]\w+ (?:has|is|still|{signals.PAST})\b)"
+)
+_NEXT_NUMBER = re.compile(r"(?<=[,;])(?<!A-\d,)(?<!A-\d\d,) (?=(?:and )?A-\d)")
+_ADDED_TOPIC = re.compile(r" \([^()]+\)$")
+_TOPIC_END = re.compile(r"[:,] | ->? ")
+# Dates and numbers say nothing about the subject, and "not" has the stem of "note".
+_NO_SUBJECT = re.compile(
+    rf"(?i)\b(?:{'|'.join(month_name[1:])}|next meeting"
+    r"|\w|not|all|new|until|till|before|after|\d+|one|two|three|four|five|six)\b"
+)
+_NAME = re.compile(r"\b(?:[A-ZÀ-Þ]\w*|m[ey])\b")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False)
+class Sentence:
+    """A sentence or clause, with the ``items`` that were read from it.
+
+    ``words`` and ``topic`` are stems, and ``people`` are members' keys. ``citations``
+    are by the numbers of the actions that it cites.
+    """
+
+    text: str
+    words: set[str]
+    topic: set[str]
+    people: set[str]
+    items: tuple[NotesItem, ...]
+    is_other_business: bool
+    is_change: bool
+    has_status: bool
+    citations: Mapping[tuple[int, ...], Citation] = field(default_factory=dict)
+
+    def singles_out(self, action: NotesItem) -> bool:
+        """Whether it cites an action in words that fit no other."""
+        own = self.citations.get(action.numbers)
+        if own is None:
+            return False
+        names = [each.name for each in self.citations.values()]
+        return bool(own.numbers) or names.count(own.name) == 1
+
+
+Passage = Sequence[Sentence]
+
+
+def read_passages(
+    text: str,
+    actions: Sequence[NotesItem],
+    items: Sequence[NotesItem],
+    key_of: Callable[[str], str],
+    *,
+    reads_numbers: bool,
+) -> list[Passage]:
+    """Return the runs of sentences that may say how one of the actions stands."""
+    lines = report_lines(text, [action.outcome.text for action in actions], key_of)
+    numbers = {number for action in actions for number in action.numbers}
+    cite = partial(_with_citations, actions=actions, reads_numbers=reads_numbers)
+    sentences = (
+        [cite(_unless_linked(each, numbers)) for each in line]
+        for line in _read_lines(lines, items, key_of)
+    )
+    return [passage for line in sentences for passage in _passages(line)]
+
+
+def _unless_linked(sentence: Sentence, numbers: set[int]) -> Sentence:
+    """Set a sentence aside if it is known to be about some other action."""
+    linked = {n for item in sentence.items if item.selected for n in item.numbers}
+    is_other = bool(linked) and linked.isdisjoint(numbers)
+    return replace(sentence, is_other_business=True) if is_other else sentence
+
+
+def _with_citations(
+    sentence: Sentence, actions: Sequence[NotesItem], *, reads_numbers: bool
+) -> Sentence:
+    """Note the actions that a sentence cites."""
+    is_row = any(item.row is not None for item in sentence.items)
+    if is_row and not cites_number(sentence.text):
+        return sentence
+    has_task = any(map(sets_task, sentence.items))
+    cited: dict[tuple[int, ...], Citation] = {}
+    for action in actions:
+        citation = find_citation(sentence.text, action.outcome.text)
+        if citation is None:
+            continue
+        has_number = reads_numbers and {*citation.numbers} >= {*action.numbers}
+        if citation.has_title:
+            is_cited = has_number or not (reads_numbers and citation.numbers)
+        else:
+            is_named = has_number or bool(citation.name)
+            is_cited = is_named and citation.is_report and not has_task
+        if is_cited:
+            cited[action.numbers] = citation
+    if not cited:
+        return sentence
+    has_status = any(c.is_report or (c.has_title and c.after) for c in cited.values())
+    return replace(
+        sentence,
+        citations=cited,
+        is_other_business=False,
+        has_status=has_status,
+    )
+
+
+def _read_lines(
+    texts: Iterable[str], items: Sequence[NotesItem], key_of: Callable[[str], str]
+) -> Iterator[list[Sentence]]:
+    # Only the start of a text is stemmed, so a paragraph is taken by its sentences.
+    lines = {
+        line: set[str]().union(*map(stems, split_statements(line)))
+        for line in islice(texts, _MAX_LINES)
+    }
+    sources = [_source_of(item, lines) for item in items]
+    for line in lines:
+        own = [item for item, each in zip(items, sources, strict=True) if each == line]
+        clauses = [c for each in split_statements(line) for c in _clauses_of(each)]
+        yield [
+            _read_sentence(each, _without_tasks_of(clauses, each, own), key_of)
+            for each in clauses
+        ]
+
+
+def _without_tasks_of(
+    clauses: Sequence[str], clause: str, items: Sequence[NotesItem]
+) -> list[NotesItem]:
+    """Leave out the items that another clause has word for word, and this one not."""
+
+    def is_elsewhere(item: NotesItem) -> bool:
+        sources = [each for each in clauses if _quotes(each, item)]
+        return bool(sources) and clause not in sources
+
+    return [item for item in items if not is_elsewhere(item)]
+
+
+def _clauses_of(sentence: str) -> list[str]:
+    """Split a sentence that joins two reports, each with its own subject."""
+    parts = (
+        p for each in _NEXT_NUMBER.split(sentence) for p in split_after_result(each)
+    )
+    clauses = [clause for part in parts for clause in _NEXT_SUBJECT.split(part)]
+    return clauses if all(map(states_progress, clauses)) else [sentence]
+
+
+def _source_of(item: NotesItem, lines: dict[str, set[str]]) -> str:
+    """Return the line that an item was read from."""
+    words = stems(f"{item.written} {_own_words(item)} {item.remark}")
+    verbatim = [line for line in lines if _quotes(line, item)]
+    similar = [line for line in lines if len(words & lines[line]) * 2 > len(words)]
+    found = [line for line in lines if has_continuation(line, item)] or similar
+    return max(
+        found,
+        key=lambda line: (line in verbatim, len(words & lines[line]), -len(line)),
+        default="",
+    )
+
+
+def _quotes(text: str, item: NotesItem) -> bool:
+    return _own_words(item).lower() in text.lower()
+
+
+def _own_words(item: NotesItem) -> str:
+    """Return an item's text without the topic that is added to "Review it"."""
+    return _ADDED_TOPIC.sub("", item.text)
+
+
+def _read_sentence(
+    text: str, items: Sequence[NotesItem], key_of: Callable[[str], str]
+) -> Sentence:
+    words = stems(_NO_SUBJECT.sub("", text))
+    own = tuple(
+        item
+        for item in items
+        if overlaps(stems(_own_words(item)), stems(text))
+        or has_continuation(text, item)
+    )
+    is_change = mentions(_ALTERS, text)
+    is_new = any(map(_is_new, own)) and not is_change
+    is_numbered = any(item.row for item in own)
+    return Sentence(
+        text=text,
+        words=words,
+        topic=words & stems(_TOPIC_END.split(text)[0]),
+        people=set(map(key_of, _NAME.findall(text))),
+        items=own,
+        is_other_business=is_new or is_numbered or mentions(NEXT_DATE, text),
+        is_change=is_change,
+        has_status=states_progress(text) or any(map(is_report, own)),
+    )
+
+
+def _is_new(item: NotesItem) -> bool:
+    if mentions(_ALTERS, item.text):
+        return False
+    return item.is_decision or not (item.numbers or is_report(item))
+
+
+def _passages(line: Sequence[Sentence]) -> Iterator[Passage]:
+    """Yield each sentence with those that continue it, if they state any progress."""
+    for start, first in enumerate(line):
+        if first.is_other_business:
+            continue
+        following = line[start + 1 : start + _MAX_SENTENCES]
+        passage = [first, *takewhile(partial(_continues, first), following)]
+        if any(each.has_status for each in passage[:2]):
+            yield passage
+
+
+def _continues(first: Sentence, later: Sentence) -> bool:
+    """Whether a sentence belongs to a report, as "I aim for 3 May" does to a delay."""
+    if cites_number(later.text):
+        return False
+    is_same_entry = first.citations and all(item in first.items for item in later.items)
+    if not later.is_other_business or (later.items and is_same_entry):
+        return True
+    if any(_has_other_object(item, first) for item in later.items):
+        return False
+    has_no_subject = len(later.words) <= _FEW_WORDS or mentions(_PRONOUN, later.text)
+    is_date = mentions(signals.DAY, later.text) and not mentions(NEXT_DATE, later.text)
+    return has_no_subject and is_date and is_unfinished(first.text)
+
+
+def _has_other_object(item: NotesItem, report: Sentence) -> bool:
+    """Whether a task is like "Book the room", after a report on something else."""
+    task = _OBJECT.match(item.text)
+    if task is None or mentions("it|them", item.text):
+        return False
+    return report.words.isdisjoint(stems(task[1]))
