@@ -48,9 +48,9 @@ _ACTIONS = Lasting(
     outcome="These actions have been dealt with.",
     is_list=True,
 )
-_DUE = Lasting(
-    subjects.due_actions, outcome="This is no longer assigned to you.", is_list=True
-)
+# It may stand beside a message about another action.
+_REASSIGNED = "What was listed here is no longer assigned to you."
+_DUE = Lasting(subjects.due_actions, outcome=_REASSIGNED, is_list=True)
 _OFFER = Lasting(
     by_id("action"),
     outcome="This action is no longer for you.",
@@ -158,7 +158,7 @@ LASTING: Mapping[MessageKind, Lasting] = {
     MessageKind.ACTION_REMINDER: _ACTION,
     MessageKind.ACTION_CHANGED: _ACTION,
     MessageKind.ACTIONS_ASSIGNED: Lasting(
-        subjects.assignments, outcome="This is no longer assigned to you.", is_list=True
+        subjects.assignments, outcome=_REASSIGNED, is_list=True
     ),
     MessageKind.ACTION_OFFERED: _OFFER,
     MessageKind.ACTION_OFFER_REMINDER: _OFFER,

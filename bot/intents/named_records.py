@@ -36,6 +36,12 @@ _MAY_NAME_RECORD = (
     *("/practice mine", "/practice review", "/sig clusters show"),
     *(UNCLEAR, OFF_TOPIC),
 )
+_NAME = r"(?:<@[^>]+>|[A-Z]\w+(?: [A-Z]\w+)?)"
+# As in "My mistake: David orders the bus, not Bruno".
+_OTHER_OWNER = re.compile(
+    rf"(?:^|[:,.] )({_NAME}) (?:will |should |to )?(?:[a-z]+s|(?<=ll |ld |to )[a-z]+) "
+    rf"the [^:,.]+(?:, not| instead of) {_NAME}\W*$"
+)
 _ABOUT_A_RULE = re.compile(
     r"\b(?:allowed|permitted|entitled|obliged|mandatory|must|limit|rule)\b",
     re.IGNORECASE,
@@ -67,11 +73,15 @@ def recognise_own_action(
     request = f"{ref} {line}" if has_date else ref
     choice = choice_for(report.intent, request, catalogue, context)
     if owner := report.new_owner:
-        invocation = Invocation("/action", f"assign {ref} {owner}", asks_first=True)
-        choice = Choice(invocation, f"Assign {ref} to {owner}")
+        choice = _assignment(ref, owner)
     return _with_title(
         report.intent, choice, NamedAction(ref, context.own_actions[ref], request)
     )
+
+
+def _assignment(ref: str, owner: str) -> Choice:
+    invocation = Invocation("/action", f"assign {ref} {owner}", asks_first=True)
+    return Choice(invocation, f"Assign {ref} to {owner}")
 
 
 def recognise_named_action(
@@ -84,6 +94,9 @@ def recognise_named_action(
     named = single or _one_of_several(line, context)
     if named is None:
         return None
+    if finishable and (correction := _OTHER_OWNER.search(line)):
+        choice = _assignment(finishable.ref, correction[1])
+        return _with_title("/action assign", choice, finishable)
     changes_meeting = recognition.intent in {"/meeting move", "/meeting cancel"}
     is_misread = changes_meeting and not _names_meeting(line, context)
     may_name = is_misread or recognition.intent in _MAY_NAME_ACTION

@@ -14,7 +14,7 @@ from templates.common.text import HARD_BREAK
 from templates.minutes.markdown import editable
 
 _NOTES = "\n## Notes\n\n"
-_TITLE_WORDS = "notes minutes meeting call recap monthly of the from on"
+_TITLE_WORDS = "notes minutes meeting call recap agenda monthly of for the from on"
 _ROLL = rf"\W*(?:{vocabulary.PRESENT}|{vocabulary.ABSENT})\W*:\W*\w.*"
 _GREETING = re.compile(
     r"(?:hi|hello|dear)(?: all| everyone| colleagues| members)?[,!]? *"
@@ -28,6 +28,13 @@ _STATEMENT = re.compile(r"[a-z]{3}[.?!] *$|[AD]-\d|(?: [a-z]+){3}")
 _POSTSCRIPT = re.compile(r"(?m)^(?=\W*P\.?S\b)")
 _DISCLAIMER = re.compile(
     r"(?i)intended recipient|before printing|e-?mail\b.{,40} confidential"
+)
+# What only made sense in the agenda from which the notes were copied.
+_FROM_AGENDA = re.compile(
+    r"(?m)^(?:.{,40}\d:\d\d.{,40}\n)?\d+ of \d+ minutes allocated\..*\n"
+    r"|^[-•] and \d+ more *\n?"
+    r"|(?<=Review of actions) — .* open(?: \(\d+ overdue\))?, \d+ min"
+    r"|(?<= — as circulated), \d+ min"
 )
 _SUBJECT = re.compile(r"(?i)^subject: .*\n+(?=dear |hi |hello )")
 _COURTESY = re.compile(r"^(?:thanks?|many|here|please|below|as|the|we)(?= )")
@@ -47,7 +54,9 @@ def with_layout(text: str, meeting: Meeting) -> str:
         return text
     attendance = attendance_of(head + separator)
     known = _title_words(head, meeting)
-    lines = _without_signature(_SUBJECT.sub("", notes)).split("\n")
+    lines = _without_signature(_SUBJECT.sub("", _FROM_AGENDA.sub("", notes))).split(
+        "\n"
+    )
     roll = []
     while lines:
         line = fold_aligned(html.unescape(lines[0]))

@@ -74,6 +74,11 @@ def only_approves_minutes(decision: str) -> bool:
     return all(re.fullmatch(_QUALIFIER, w) for w in re.findall(r"\w[\w'-]*", text))
 
 
+def only_names_minutes(text: str) -> bool:
+    """Whether a text is the approval of minutes, or only its heading."""
+    return only_approves_minutes(f"{text} approved")
+
+
 def states_adoption(decision: str, ref: str, title: str) -> bool:
     """Whether a decision records that this recommendation is adopted."""
     text = decision.lower().replace(title.lower(), "recommendation")

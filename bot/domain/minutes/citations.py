@@ -89,7 +89,8 @@ def has_other_subject(remark: str, title: str, key_of: Callable[[str], str]) -> 
     subject = subject_of(remark)
     words = (word for word in subject.split() if not key_of(word.strip(":,")))
     is_known = stems(" ".join(words)) <= stems(f"{title} {_NO_SUBJECT}")
-    return subject != remark and not is_known
+    # In "They have nobody, drop it", what comes first is the reason.
+    return subject != remark and not (is_known or subject.endswith(", "))
 
 
 def cites_number(text: str) -> bool:

@@ -26,19 +26,22 @@ _NEXT_CLAUSE = re.compile(
     r"(?!(?:\w+ ){0,2}(?:will|should|must|needs?|not|\w+n.t)\b))"
 )
 _LABELLED_DONE = re.compile(rf"(?i)\W*(.+?)(?::| -) .*, {_FINISHED}\W*")
-_SEND = "send|circulate|distribute"
+_SEND = "send|circulate|distribute|share"
 # What else shows that a task is finished, by the task's verb.
 _RESULTS = {
     "write|draft|prepare|make|create|set|build|design": (
         "ready|(?<=is )up|live|online|sent|published|delivered|submitted"
     ),
-    _SEND: "(?:went|gone) out|(?<=is )out|(?<=are )out",
+    _SEND: "sent|(?:went|gone) out|(?<=is )out|(?<=are )out",
 }
 _DID_IT = r"(?::| -) \w+ (?:did|has done) (?:it|them)"
 _NOT_NEEDED = "no longer (?:needed|required|relevant)|(?:is|are|was|were) dropped"
 _IS_DROPPED = re.compile(
     r"(?i)\W*we drop ([^,;]+)"
     rf"|(.+?)(?:{_IS} (?:{_NOT_NEEDED})|(?::| -) (?:we drop (?:it|this)\b|dropped\W*$))"
+)
+_ENDS_WITH_DROP = re.compile(
+    r"(?i)(.+?)(?::| -) (?:.+, )?(?:so )?(?:we )?(?:drop|cancel) (?:it|this)\.?"
 )
 _QUALIFIES_DROP = (
     f"{vocabulary.RESERVATION}|{vocabulary.HEDGE}|{signals.CHANGE}|unless|until|will"
@@ -214,6 +217,9 @@ def _extent_of(report: str, task: str, *, is_listed: bool) -> Progress:
 
 def _drops(sentence: str, task: str) -> bool:
     """Whether a sentence is like "The list is no longer needed"."""
+    if verdict := _ENDS_WITH_DROP.fullmatch(sentence):
+        is_conditional = mentions(f"if|unless|otherwise|{vocabulary.HEDGE}", sentence)
+        return names_task(verdict[1], task) and not is_conditional
     reason, _, outcome = sentence.rpartition(", so ")
     outcome, _, remark = outcome.partition(", ")
     report = _IS_DROPPED.match(outcome)
@@ -264,9 +270,10 @@ def _states_result(clause: str, task: str) -> bool:
     results = results_of(task)
     stated = re.fullmatch(
         r"(?i)\W*(?:(?:\w+ )?(?:has )?"
-        rf"(?:finished|did|(?:{results})(?= the | his | her )) (.+?)(?: last \w+)?"
+        rf"(?:finished|did|(?:{results})(?= the | his | her )) (.+?)"
+        r"(?: a?round| out)?(?: last \w+| yesterday)?"
         rf"|(?:both )?(.+?)(?:{_IS} (?:{results})|{_DID_IT})"
-        r"(?: (?:on|last) .+| as well| too)?)\W*",
+        r"(?: (?:on|last) .+| in (?-i:[A-Z])\w+| yesterday| as well| too)?)\W*",
         clause,
     )
     if stated is None or _has_steps(task):

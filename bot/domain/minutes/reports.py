@@ -4,7 +4,7 @@ import re
 from calendar import month_name
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
-from itertools import islice, takewhile
+from itertools import islice, pairwise, takewhile
 
 from bot.domain.minutes.approvals import Approval, only_approves_minutes
 from bot.domain.minutes.completion import (
@@ -24,6 +24,7 @@ from bot.domain.minutes.report_matching import assign, evidence_for
 from bot.domain.minutes.report_passages import Passage, Sentence, read_passages
 
 _APPROVED = "approved|adopted|accepted|confirmed|agreed|ok"
+_DURATION = re.compile(r", \d+ min$")
 _WHICH_MINUTES = re.compile(rf"(?i)\b(?:M-\d+|{'|'.join(month_name[1:])})\b")
 _ALL_DONE = (
     r"^(?:[\w ]+: )?all (?:the )?(?:open |other |old |previous )?(?:action|task)s?"
@@ -36,6 +37,7 @@ _QUALIFIES = "it|them|this|rest|but|however|only|except"
 _CONVINCING = 3
 _FOR_ALL = {Progress.OPEN, Progress.PROBABLY_DROPPED}
 _PROBABLE = {Progress.PROBABLY_DONE, Progress.PROBABLY_DROPPED}
+_POSSESSIVE = re.compile(r"(\w+)['\u2019]s ")
 _OWNER_IN_LABEL = re.compile(r" \(([A-ZÀ-Þ][\w ]{1,40})\)(?=:| - )")
 
 
@@ -44,7 +46,8 @@ class Report:
     """What notes say about an action, and the ``items`` that were read from that.
 
     Unless it ``is_convincing``, the text may be about something else. ``is_cited``
-    means that it leaves no doubt which action is meant.
+    means that it leaves no doubt which action is meant. ``cited_as`` are any number
+    and title before the ``text``.
     """
 
     action: NotesItem
@@ -53,19 +56,29 @@ class Report:
     items: tuple[NotesItem, ...] = ()
     is_convincing: bool = False
     is_cited: bool = False
+    cited_as: str = ""
 
 
 def approves(text: str, minutes: Approval) -> bool:
     """Whether notes plainly say that these minutes, or the last ones, were approved."""
     own = {minutes.ref.lower(), *minutes.title.lower().split()}
-    lines = (line for line in plain_lines(text) if mentions(_APPROVED, line))
     return any(
         only_approves_minutes(sentence)
         and own.issuperset(_WHICH_MINUTES.findall(sentence.lower()))
-        for line in lines
-        for sentence in split_statements(line)
-        if mentions(_APPROVED, sentence) and not signals.is_doubtful(sentence)
+        for sentence in _approving_sentences(text)
     )
+
+
+def _approving_sentences(text: str) -> Iterator[str]:
+    """Yield the sentences that approve something, also with the heading above them."""
+    for above, line in pairwise(["", *plain_lines(text)]):
+        if not mentions(_APPROVED, line):
+            continue
+        sentences = split_statements(line)
+        with_heading = f"{_DURATION.sub('', above)} {sentences[0]}"
+        for sentence in (*sentences, with_heading):
+            if mentions(_APPROVED, sentence) and not signals.is_doubtful(sentence):
+                yield sentence
 
 
 def find_reports(
@@ -109,11 +122,13 @@ def _report(
     first = passage[0]
     words = " ".join(each.text for each in passage)
     read = tuple(item for each in passage for item in each.items)
+    text = words
     if citation := first.citations.get(action.numbers):
-        after = citation.after + words.removeprefix(first.text)
-        said = replace(citation, after=after.strip()).report(key_of)
+        after = (citation.after + words.removeprefix(first.text)).strip()
+        said = replace(citation, after=after).report(key_of)
+        text = after if citation.has_title else words
     else:
-        said = _without_speaker(words, key_of)
+        said = _without_speaker(words, action, key_of)
     is_cited = citation is not None
     progress = progress_of(said, action.outcome.text, is_listed=bool(read) or is_cited)
     is_ticked = any(item.is_done and not item.is_cancelled for item in read)
@@ -128,11 +143,12 @@ def _report(
         progress = Progress.UNCLEAR
     return Report(
         action=action,
-        text=words,
+        text=text,
         progress=progress,
         items=read,
         is_convincing=is_convincing,
         is_cited=is_cited,
+        cited_as=words.removesuffix(text),
     )
 
 
@@ -143,8 +159,12 @@ def _finishes_all(passage: Passage) -> bool:
     )
 
 
-def _without_speaker(report: str, key_of: Callable[[str], str]) -> str:
-    """Remove the member's name from "Anna: sent" and "Invitations (Anna): sent"."""
+def _without_speaker(
+    report: str, action: NotesItem, key_of: Callable[[str], str]
+) -> str:
+    """Remove the member's name from "Anna: sent", "Flyer (Anna)" and "Anna's flyer"."""
+    if (own := _POSSESSIVE.match(report)) and key_of(own[1]) in action.outcome.owners:
+        return report[own.end() :]
     if (owner := _OWNER_IN_LABEL.search(report)) and key_of(owner[1]):
         return report.replace(owner[0], "", 1)
     name, _, rest = report.partition(": ")

@@ -51,7 +51,7 @@ def split_by_cluster(
     done = tuple(n for n in numbers if history.cluster_of.get(owners[n]) in clusters)
     rest = tuple(number for number in numbers if number not in done)
     if done:
-        is_sure = report.progress is Progress.DONE
+        is_sure = report.progress is Progress.DONE or (report.is_cited and not rest)
         progress = Progress.DONE if is_sure else Progress.PROBABLY_DONE
         yield _only_for(done, replace(report, progress=progress), history)
     if rest:

@@ -18,7 +18,7 @@ from bot.domain.minutes.notes.vocabulary import mentions
 _SOME = (
     r"others?|rest|missing|some|most|half|not|waiting|\d+ ?(?:of|out of|/) ?\d(?![\d/])"
 )
-_PENDING = rf"ongoing|in progress|yet|still|waiting|follows|to follow|{CHANGE}"
+_PENDING = rf"not|ongoing|in progress|yet|still|waiting|follows|to follow|{CHANGE}"
 _RESULT = r"\w\w+ed|sent|made|held|met|got|paid|found|written|ready|online|ok|yes"
 _NAMES_AFTER_STATUS = re.compile(r"\w+(?: by| for)?\W+(?!All\b)[A-ZÀ-Þ]")
 _DONE_EXCEPT = re.compile(r"(?i)done,? (?:(?:by |for )?all )?except (?:for )?([^?]+)")

@@ -864,3 +864,9 @@ def test_answer_that_a_task_has_no_owner_yet_is_remembered(group):
 
     resent = group.preview(2, f"{text}\n- Piet to order lunch")
     assert "Who will do this?" not in shown(resent)
+
+
+def test_comment_that_work_has_not_started_raises_no_question(group):
+    preview = shown(group.preview(2, filled_in(group, "", "not started")))
+
+    assert "Is this finished?" not in preview

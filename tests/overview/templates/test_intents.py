@@ -706,3 +706,25 @@ def test_other_sentence_is_no_request_for_a_vote(text):
 
 def test_feedback_on_something_else_is_no_comment_on_a_section():
     assert not recogniser.has_own_text("Feedback on the workshop: it went well")
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Sorry, my mistake: David sends the newsletter, not Bruno",
+        "David will send the newsletter instead of Bruno.",
+    ],
+)
+def test_corrected_owner_is_offered_as_an_assignment(text):
+    (choice,) = recognise(text, ALL_COMMANDS, CONTEXT).choices
+
+    assert choice.invocation.line == "/action assign A-9 David"
+    assert choice.invocation.asks_first
+
+
+@pytest.mark.parametrize(
+    "text",
+    ["David finds the venue for the summit, not Bruno", "David has a car, not Bruno"],
+)
+def test_only_an_action_that_one_manages_is_reassigned(text):
+    assert "assign" not in outcome(text)

@@ -41,12 +41,18 @@ _CLAUSE_END = re.compile(
     r" (?=[A-ZÀ-Þ@\[]|(?:all|everyone|me)\b|(?<=\)[,;] ))"
 )
 _NEXT_STEP = re.compile(r"(?:[,;](?: and)?| and)(?: then| also)? ")
+MONTH_OF_EVENT = re.compile(
+    r" (?:at|for|about) (?:the|an?|our) (?:\w+ ){0,2}"
+    r"(?:conference|congress|summit|workshop|webinar|event|fair|visit) in [A-Z]\w+\.?$"
+)
+# In a title, these words would soon be wrong.
+_ENDS_WITH_WEEK = re.compile(r"(?<! for)(?<! of) (?:(?:this|next) week|tomorrow)\.?$")
 _FOR_BOTH = re.compile(r", both(?= by | before | until )")
 _RAISED = rf"\b{vocabulary.RAISED}(?: on| am)?:? $"
 # That is when an action without a date is due.
 _BY_NEXT_MEETING = re.compile(
     r"(?:(?:,? (?:by|until|before)|,(?: for)?| [-\u2013]) (?:the )?next meeting"
-    r"|, no (?:date|deadline)(?: yet)?)(?=[).]*$)"
+    r"| (?:for|by) next time|, no (?:date|deadline)(?: yet)?)(?=[).]*$)"
 )
 _DEPENDENT = f"{vocabulary.REFERS_BACK}|{signals.CHANGE}|{vocabulary.HEDGE}|latest"
 _OPENS_REMARK = vocabulary.NOT_NAMES - vocabulary.ARTICLES
@@ -106,7 +112,7 @@ class ActionReader:
     def read(self, text: str, owners: tuple[str, ...] = ()) -> ProposedAction:
         """Read an item without its marker; ``owners`` are those the marker names."""
         text = CARRIED_MARK.sub("", self.people.with_author(text)[:MAX_ITEM_LENGTH])
-        if text.startswith("I "):
+        if text.startswith("I ") or loose.is_request(text):
             text = loose.find_task(text, self.people) or text
         text = prose.without_report(_BY_NEXT_MEETING.sub("", text), self.people)
         if _OWNER_COUNT.search(text):
@@ -308,11 +314,21 @@ class ActionReader:
         reading = extracted.reading
         before = action.text.partition(reading.words)[0] if reading else ""
         is_raised = pattern(_RAISED).search(fold_aligned(before))
-        due = _day(reading, self.held_on) if is_due and not is_raised else None
+        is_event = MONTH_OF_EVENT.search(action.text)
+        due = (
+            _day(reading, self.held_on)
+            if is_due and not (is_raised or is_event)
+            else None
+        )
         if reading and due:
             action = replace(action, due_text=reading.words)
         # "Book the room for the workshop on 3 March" needs its date to make sense.
-        is_cut = due and extracted.title and (extracted.is_sure or is_separated)
+        is_passing = _ENDS_WITH_WEEK.search(action.text)
+        is_cut = (
+            due
+            and extracted.title
+            and (extracted.is_sure or is_separated or is_passing)
+        )
         return replace(action, text=extracted.title if is_cut else action.text, due=due)
 
 

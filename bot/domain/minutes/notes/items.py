@@ -563,7 +563,8 @@ class ItemCollector:
     def _topic_of(self, line: NotesLine) -> str:
         """Return a line's agenda item, or else a few words on the line above it."""
         is_heading = _PLAIN_HEADING.fullmatch(self._previous)
-        return line.agenda_item or (self._previous if is_heading else "")
+        item = "" if line.agenda_item.endswith(",") else line.agenda_item  # a greeting
+        return item or (self._previous if is_heading else "")
 
     def _is_ahead(self, action: ProposedAction) -> bool:
         return action.due is not None and action.due > self._reader.held_on

@@ -114,6 +114,8 @@ def _decision(body: str, before: str, marker: _Marker, text: str) -> ProposedDec
     )  # "A new sign - ALL AGREED - £50"
     if (is_verb or is_result) and not vocabulary.mentions(vote_words.CLAUSE, body):
         body = f"{lead} {word} {body}"
+    if marker.match["open"] and not body.strip(". "):  # "No fee (agreed)."
+        body = lead
     is_deferred = vocabulary.mentions("resolved", word) and is_put_off(body)
     is_draft = vocabulary.mentions("^(?:proposed|draft)$|not$", lead)
     if not _is_subjunctive(body):

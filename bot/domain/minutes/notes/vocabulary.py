@@ -287,9 +287,9 @@ OPEN = _any(f"""new, open, re-?opened, ongoing, in progress, pending, continue[s
     {CARRIED_FORWARD}, not (?:yet )?(?:done|started)(?: yet)?, en cours, offen,
     (?:(?:noch )?nicht|pas(?: encore)?|(?:nog )?niet|(?:aun )?no) {DONE},
     in arbeit, loopt, pendiente""")
-NOTHING = _any("""none(?: .*)?, n/?a, nil, tb[acd], nothing(?: .*)?, nobody, aucune?,
+NOTHING = _any(r"""none(?: .*)?, n/?a, nil, tb[acd], nothing(?: .*)?, nobody, aucune?,
     no (?:new |further |formal )?(?:action|decision|next step).*, neant, keine, niemand,
-    geen, ningun[oa]?""")
+    geen, ningun[oa]?, and \d+ more""")
 
 # Between an owner and the task. After the first kind the task reads well on its own.
 WILL = _any("""to, will(?: also)?, shall, should, must, needs? to, is to, are to,
@@ -389,4 +389,4 @@ NOT_NAMES = VERBS | _set("""a an the this that these those there it its we i you
     agreement decision suggestion needed taken plan list log here thanks welcome tbd tbc
     pr ai asap monday tuesday wednesday thursday friday il elle nous ce cela le la les
     un une es wir ich der die das ein eine bitte wij het de een er el los las se
-    adjourned waiting""")
+    adjourned waiting decided agreed resolved""")

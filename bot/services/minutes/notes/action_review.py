@@ -101,7 +101,7 @@ def with_new_reports(
     new = [
         part
         for report in reports
-        if is_new_text(report.text, draft.changes)
+        if is_new_text(report.cited_as + report.text, draft.changes)
         for part in split_by_cluster(report, history, key_of)
         if unstated.issuperset(part.action.numbers)
     ]
@@ -318,7 +318,7 @@ def _unless_reported(
     is_handover = mentions(_TAKES_OVER, item.text) or continues_task(item)
     if is_stated or not (is_change or (own and (is_handover or is_report(item)))):
         return item
-    if (is_handover and is_change) or item.has_free_status:
+    if (is_change and (is_handover or not sets_task(item))) or item.has_free_status:
         return None
     is_remark = item.is_review or reports_ongoing_work(item.text) or not item.owners
     return (

@@ -11,7 +11,7 @@ from bot.domain.actions import ALL_CLUSTERS
 from bot.domain.group.owners import OwnerIndex
 from bot.domain.meetings import Meeting, MeetingStatus
 from bot.domain.minutes import conflicts, corrections, linking, outcomes
-from bot.domain.minutes.approvals import only_approves_minutes
+from bot.domain.minutes.approvals import only_names_minutes
 from bot.domain.minutes.comment_cells import with_hints
 from bot.domain.minutes.drafts import NotesDraft, NotesItem
 from bot.domain.minutes.history import History
@@ -218,7 +218,7 @@ def _without_approvals(items: Sequence[NotesItem]) -> Iterator[NotesItem]:
     """Leave it to the preview's approval to record that minutes are approved."""
     for item in items:
         wordings = item.text, f"{item.agenda_item} {item.text}"
-        if item.numbers or not any(map(only_approves_minutes, wordings)):
+        if item.numbers or not any(map(only_names_minutes, wordings)):
             yield item
         elif not item.entry:
             yield replace(item, selected=False)

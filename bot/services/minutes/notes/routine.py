@@ -10,7 +10,7 @@ from bot.domain.minutes.answers import WHO_CAME, UnclearRow
 from bot.domain.minutes.approvals import (
     LAST_MINUTES,
     mentioned_approvals,
-    only_approves_minutes,
+    only_names_minutes,
 )
 from bot.domain.minutes.corrections import imports_in_force
 from bot.domain.minutes.drafts import NotesDraft, NotesItem
@@ -187,7 +187,7 @@ def _with_stated_approval(draft: NotesDraft) -> NotesDraft:
     items = (
         item
         for item in draft.items
-        if item.selected or item.numbers or not only_approves_minutes(item.text)
+        if item.selected or item.numbers or not only_names_minutes(item.text)
     )
     return replace(draft, approvals=tuple(ticked), items=tuple(items))
 

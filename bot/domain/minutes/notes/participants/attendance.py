@@ -62,6 +62,7 @@ _VERB = (
 )
 _EARLIER_CLAUSE = re.compile(rf"^.*(?:{_VERB})(?![^()]*\)).*?{_NEXT_CLAUSE}")
 _NAMES_THEN_ABSENT = rf"(?:.+; )?(.+?) {_WERE_ABSENT}\.?"
+_AFTER_MEETING = r".{0,80} (?:meeting|call)(?: today| yesterday| on [\w ]{3,20})? \("
 _SENTENCES = (
     (NotesSection.PRESENT, rf"(?:.{{0,80}}[,;] )?{vocabulary.PRESENT_WERE}:? (.+)"),
     (
@@ -79,7 +80,8 @@ _SENTENCES = (
         ),
     ),
     (NotesSection.PRESENT, r".{0,120}? with (.+) (?:present|in attendance)\.?"),
-    (NotesSection.PRESENT, r".{0,80} (?:meeting|call) \(((?:[^,;()]+, ){2,}[^;()]+).*"),
+    (NotesSection.PRESENT, rf"{_AFTER_MEETING}((?:[^,;()]+, ){{2,}}[^;()]+).*"),
+    (NotesSection.ABSENT, rf"{_AFTER_MEETING}[^;()]+; ([^;()]+?) {_WERE_ABSENT}\).*"),
     (NotesSection.PRESENT, r"(.+?),? (?:(?:was )?in|took) the chair\.?"),
     (NotesSection.PRESENT, r"(.+?) joined (?:the meeting )?(?:at|for) item \d+\.?"),
     (NotesSection.ABSENT, rf"{vocabulary.ABSENT_WERE}:? (.+)"),

@@ -8,7 +8,7 @@ from itertools import islice
 
 from bot.domain.common import dates
 from bot.domain.group.owners import OwnerIndex
-from bot.domain.minutes.notes.actions import ActionReader, as_sentence
+from bot.domain.minutes.notes.actions import MONTH_OF_EVENT, ActionReader, as_sentence
 from bot.domain.minutes.notes.models import ProposedAction
 
 # Other ways to write what the shared reader knows.
@@ -23,9 +23,7 @@ _SYNONYMS = {
 }
 _NEXT_TASK = re.compile(r"(?:(?<=\.)|;|,? and(?= \w+ will )) (?=[A-ZÀ-Þ])")
 _ALL_EXCEPT = re.compile(r"(?i)((?:all|every\w*)(?: \w+)?) \(?(?:except|but)(?: for)? ")
-_LOOSE_DEADLINE = re.compile(
-    r"(?i)(?:until|till?|within) .+|(?:this|next) week|tomorrow"
-)
+_LOOSE_DEADLINE = re.compile(r"(?i)(?:until|till?|within) .+")
 _MONTH = "|".join(month_name[1:])
 _POSSIBLE_DEADLINE = re.compile(
     rf"(?:\b\d\d?[./]\d\d?|(?:\bfor \d\d?|(?<=, )[\w ]+) (?:{_MONTH}))$"
@@ -60,6 +58,8 @@ def _tasks(line: str, reader: ActionReader) -> Iterator[str]:
 
 
 def _with_deadline(action: ProposedAction, reader: ActionReader) -> ProposedAction:
+    if MONTH_OF_EVENT.search(action.text):
+        return action
     if action.due is None:
         found = dates.find(action.text, dates.DateContext(day=reader.held_on)).reading
         words = _POSSIBLE_DEADLINE.findall(action.text) or [
