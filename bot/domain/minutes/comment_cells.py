@@ -5,18 +5,20 @@ from calendar import month_name
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 from datetime import date, timedelta
+from itertools import chain
 
 from bot.domain.minutes.drafts import NotesItem
 from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import ItemValues
 from bot.domain.minutes.notes.actions import read_due
-from bot.domain.minutes.notes.signals import CHANGE, HANDOVER
+from bot.domain.minutes.notes.signals import CHANGE, EXTENSION, HANDOVER
 from bot.domain.minutes.notes.vocabulary import PARTICIPLE, mentions
 
 # In prose, "she is on leave in May" is more usual than "she will finish in May".
 _NO_DEADLINE = re.compile(
     rf"\bin (?:{'|'.join(month_name[1:])})\b(?! \d\d?\b)|\blast \w+day"
 )
+_UNTIL_NEXT_MEETING = "(?:to|until|till|by|before) (?:the )?next (?:meeting|time|call)"
 _SPACED_DATE = re.compile(r"\b(\d\d?\.) (\d\d?\.)")
 _MAX_WORDS = 60
 _SHORT_WORD = 3
@@ -73,8 +75,18 @@ def coming_days(item: NotesItem, history: History) -> Iterator[date]:
     text = _SPACED_DATE.sub(r"\1\2", text)
     words = [word.rstrip(".") for word in _WORD.findall(text)[:_MAX_WORDS]]
     held_on = history.blank.at.date()
-    days = _days_in(words, held_on)
+    days = chain(_days_in(words, held_on), _relative_days(item, history))
     return (day for day in days if held_on < day < held_on + _AHEAD)
+
+
+def _relative_days(item: NotesItem, history: History) -> Iterator[date]:
+    """Yield the day that "to the next meeting" or "by two weeks" means."""
+    if history.default_due and mentions(_UNTIL_NEXT_MEETING, item.comment):
+        yield history.default_due
+    if delay := re.search(rf"(?i)\b{EXTENSION}\b", item.comment):
+        start = max(history.blank.at.date(), item.outcome.due or date.min)
+        if day := read_due(f"in {delay[1] or delay[2] or 1} {delay[3]}s", start):
+            yield day
 
 
 def _days_in(words: list[str], held_on: date) -> Iterator[date]:

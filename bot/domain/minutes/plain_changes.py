@@ -11,7 +11,7 @@ from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import ItemValues
 from bot.domain.minutes.notes.phrases import any_of
 from bot.domain.minutes.notes.prose import split_statements
-from bot.domain.minutes.notes.signals import DAY, HANDOVER
+from bot.domain.minutes.notes.signals import DAY, EXTENSION, HANDOVER
 from bot.domain.minutes.notes.vocabulary import HEDGE, mentions
 
 _MOVES = r"(?:mov|push|postpon|extend|prolong|slip|shift)\w*"
@@ -23,8 +23,9 @@ _BEFORE_DEADLINE = any_of(rf"""by, due, now, becomes, deadline,
     (?:will|ll) \w+ (?:it|them) (?:on|until|till|for),
     (?:aim|promis|expect)\w*(?: \w+){{0,4}} (?:for|on|at)""")
 _DEADLINE = (
-    rf"{_BEFORE_DEADLINE}[:,]?(?: is| of)?(?: the| next)? "
-    rf"(?:{DAY}|\d\d?(?:st|nd|rd)|\w+ \d\d?|\w+day|end)"
+    rf"{_BEFORE_DEADLINE}[:,]?(?: is| of)?(?: the)?(?: next)? "
+    rf"(?:{DAY}|\d\d?(?:st|nd|rd)|\w+ \d\d?|\w+day|end|meeting)"
+    rf"|(?:needs? )?{EXTENSION}"
 )
 _UNSETTLED = any_of(rf"""{HEDGE}, if, unless, whether, could(?! not), would, should,
     may (?!\d)\w+, (?:propos|suggest|wonder|refus|declin|reject|offer)\w*,

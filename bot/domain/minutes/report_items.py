@@ -15,6 +15,7 @@ _STATEMENT = re.compile(
 )
 # The first word may be a noun: "List of courses: ...", "Call for papers was sent".
 _HAS_SUBJECT = re.compile(r"\w+ (?:for|of) \w+(?: is| was|:) ")
+_LABELLED_PROMISE = re.compile(r"[^:]{1,60}: will be \w+")
 # Such a task has no object of its own, at most the topic that it was found under.
 _CONTINUATION = re.compile(
     r"(?:Do|Finish|Complete|Have)(?: it| them)?(?: instead)?(?= \(| of |$)"
@@ -34,6 +35,8 @@ def is_report(item: NotesItem) -> bool:
     """Whether an item only says how things stand, and so sets no new task."""
     is_instruction = _is_instruction(item)
     if continues_task(item) or (item.has_free_status and not is_instruction):
+        return True
+    if _LABELLED_PROMISE.match(item.text):
         return True
     if not item.is_review:
         is_fact = item.is_done or mentions(rf"(?<= ){_FINITE_VERB}", item.text)

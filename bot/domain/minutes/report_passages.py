@@ -30,6 +30,8 @@ _FEW_WORDS = 3
 _PRONOUN = "it|him|her|myself"
 _OBJECT = re.compile(r"\w+ (?:the|an?|her|his|our) (?!rest|other|remain|last|miss)(.+)")
 _NEXT_SUBJECT = re.compile(
+    r"(?<=,) (?=(?:the )?(?!it |they |this |which |that |but |and )[a-z][\w-]+"
+    r" (?:is|are|slips?) )|"
     r"(?<=,) (?=and the |(?:and|but|while) [A-ZÀ-Þ]\w)"
     rf"| (?=(?:and|but|while) [A-ZÀ-Þ]\w+ (?:has|is|still|{signals.PAST})\b)"
 )

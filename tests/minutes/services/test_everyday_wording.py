@@ -2,6 +2,8 @@
 
 import pytest
 
+from bot.services.minutes.notes import answers
+
 from support.meetings.monthly_minutes import after_first_minutes
 
 pytestmark = pytest.mark.extended
@@ -142,3 +144,98 @@ def test_agendas_own_lines_are_not_printed(group):
     assert (
         printed == "### Review of actions - A-2 moved to 15 June We talked for 10 min"
     )
+
+
+def test_result_beneath_a_heading_is_part_of_the_decision(group):
+    (item,) = draft_of(group, "1. Budget\nApproved.\n\n2. Logo\nWe talked.").items
+
+    assert item.text == "Budget: Approved"
+
+
+def test_postponement_sets_the_new_date(group):
+    cases = {
+        "Actions\nOne-pager (Anna): ongoing, new deadline 1 March.": "2027-03-01",
+        "One-pager: postponed to the next meeting.": "2027-03-12",
+        "One-pager: postponed by two weeks.": "2027-02-26",
+        "A-2: Anna needs one more week.": "2027-02-19",
+    }
+    for text, day in cases.items():
+        (item,) = draft_of(group, text).items
+        assert (item.numbers, str(item.due), item.is_asked) == ((2,), day, False), text
+
+
+def test_handover_may_follow_a_status(group):
+    (item,) = draft_of(
+        group, "Actions\nOne-pager (Anna): ongoing, Piet takes over"
+    ).items
+
+    assert (item.numbers, item.changed_fields) == ((2,), ("owners",))
+
+
+def test_length_of_a_delay_counts_from_a_later_due_date(database):
+    group = after_first_minutes(database, "Action: Anna to book the room by 1 April")
+
+    (item,) = draft_of(group, "A-1 is postponed by a month.").items
+
+    assert str(item.due) == "2027-05-01"
+
+
+def test_other_period_is_no_delay(group):
+    for text in ("One-pager: not yet, Anna was ill for two weeks.", "A-2: still open"):
+        assert not draft_of(group, text).items, text
+
+
+def test_promise_under_a_label_is_no_new_task(group):
+    (item,) = draft_of(
+        group, "Actions\nSave-the-date (Piet): will be sent by 1 May"
+    ).items
+
+    assert item.numbers == (4,)
+
+
+def test_reports_joined_by_commas_are_read_one_by_one(group):
+    text = "One-pager is ready, save-the-date is out, the programme slips to 15 March."
+
+    draft = draft_of(group, text)
+
+    assert [item.numbers for item in draft.to_review if item.selected] == [(2,), (4,)]
+    assert [(item.numbers, str(item.due)) for item in draft.items] == [
+        ((5,), "2027-03-15")
+    ]
+
+
+def test_request_to_a_member_is_ticked(group):
+    for text in (
+        "Piet, please book the room.",
+        "Piet - can you book the room by 1 March?",
+        "Piet will book the room (before next meeting).",
+    ):
+        (item,) = draft_of(group, text).items
+        assert (item.text, item.selected) == ("Book the room", True), text
+
+
+def test_shared_deadline_in_brackets(group):
+    text = "Anna books the room, Piet orders lunch (both by 1 March)."
+
+    assert [(item.text, str(item.due)) for item in draft_of(group, text).items] == [
+        ("Book the room", "2027-03-01"),
+        ("Order lunch", "2027-03-01"),
+    ]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "I have had no time for the one-pager. I aim now at 28 February.",
+        "Actions\nOne-pager (Anna): ongoing, new deadline 1 March.",
+        "Review of actions\n• A-4 Send the save-the-date -> 1 March",
+        "Task | Responsible | Situation\nSave-the-date | Piet | We skip this",
+    ],
+)
+def test_resent_report_is_read_as_it_was(group, text):
+    def saved(notes):
+        view = group.preview(2, notes)
+        group.confirm(group.do(answers.accept_overlooked, token=view.draft.token))
+        return [(a.title, a.status, a.owner, a.due_on) for a in group.actions()]
+
+    assert saved(text) == saved(f"{text}\n\nIt rained.")

@@ -36,14 +36,14 @@ LIMITS = {
         "new owner": 6,
     },
     "unseen": {
-        "whole meeting": 33,
+        "whole meeting": 32,
         "done": 18,
-        "task": 10,
+        "task": 9,
         "extra": 11,
         "dropped": 5,
         "decision": 5,
         "new date": 3,
-        "open": 2,
+        "open": 1,
     },
 }
 
@@ -60,7 +60,11 @@ def save(group, case):
         for number, each in enumerate(case["open"], start=1)
     )
     group.save(1, table(*rows))
-    view = group.preview(2, case["notes"])
+    accept_all(group, case["notes"])
+
+
+def accept_all(group, notes):
+    view = group.preview(2, notes)
     while view.draft.overlooked:
         view = group.do(answers.accept_overlooked, token=view.draft.token)
     group.confirm(view)
@@ -100,19 +104,30 @@ def results_of(group, case):
     return [*results, ("whole meeting", all(is_right for _, is_right in results))]
 
 
-def score(name, template, engines, folder):
-    """Return how many results of each kind are right, and how many there are."""
-    right = Counter()
-    total = Counter()
+def groups_for(name, template, engines, folder):
+    """Yield each case with a group of its own."""
     for number, case in enumerate(cases_in(name)):
         path = shutil.copy(template, folder / f"{number}.db")
         with closing(engines.open(f"sqlite:///{path}")) as database:
             group = MonthlyGroup(database, months=1)
             add_meeting_now(database, group.group.sig.id, HELD_AT)
-            for kind, is_right in results_of(group, case):
-                right[kind] += is_right
-                total[kind] += 1
+            yield group, case
+
+
+def score(name, template, engines, folder):
+    """Return how many results of each kind are right, and how many there are."""
+    right = Counter()
+    total = Counter()
+    for group, case in groups_for(name, template, engines, folder):
+        for kind, is_right in results_of(group, case):
+            right[kind] += is_right
+            total[kind] += 1
     return right, total
+
+
+def records_of(group):
+    actions = [(a.title, a.status, a.owner, a.due_on) for a in group.actions()]
+    return actions, group.decisions()
 
 
 @pytest.mark.parametrize("name", LIMITS)
@@ -124,3 +139,13 @@ def test_notes_are_read_no_worse_than_recorded(
     print({kind: f"{right[kind]} of {total[kind]}" for kind in sorted(total)})  # noqa: T201
     wrong = total - right
     assert not wrong - Counter(LIMITS[name])
+
+
+def test_resent_notes_leave_the_records_as_they_are(migrated_sqlite, engines, tmp_path):
+    for group, case in groups_for("tuning", migrated_sqlite, engines, tmp_path):
+        save(group, case)
+        before = records_of(group)
+
+        accept_all(group, f"{case['notes']}\n\nIt rained a lot.")
+
+        assert records_of(group) == before, case["notes"]

@@ -63,6 +63,8 @@ def test_people_in_a_task_do_not_split_it(group):
     for text in (
         "Action: Zora to ask Anna and Piet to send a logo",
         "Action: Zora to send the draft to Anna, Piet and all partners",
+        "Action: Zora to book the room, Piet helps",
+        "Action: Zora to book the room, Piet pays for it",
         "Action: Zora to order flyers (Italian), posters (French)",
     ):
         assert len(tasks(group, text)) == 1, text

@@ -47,11 +47,12 @@ MONTH_OF_EVENT = re.compile(
 )
 # In a title, these words would soon be wrong.
 _ENDS_WITH_WEEK = re.compile(r"(?<! for)(?<! of) (?:(?:this|next) week|tomorrow)\.?$")
-_FOR_BOTH = re.compile(r", both(?= by | before | until )")
+_FOR_BOTH = re.compile(r"(?:, | \()both( (?:by|before|until) [^()]+)\)?")
 _RAISED = rf"\b{vocabulary.RAISED}(?: on| am)?:? $"
 # That is when an action without a date is due.
 _BY_NEXT_MEETING = re.compile(
     r"(?:(?:,? (?:by|until|before)|,(?: for)?| [-\u2013]) (?:the )?next meeting"
+    r"| \((?:by|before|for) (?:the )?next meeting\)"
     r"| (?:for|by) next time|, no (?:date|deadline)(?: yet)?)(?=[).]*$)"
 )
 _DEPENDENT = f"{vocabulary.REFERS_BACK}|{signals.CHANGE}|{vocabulary.HEDGE}|latest"
@@ -169,7 +170,7 @@ class ActionReader:
                 start = end.end()
         last = text[start:]
         if actions and (both := _FOR_BOTH.search(last)):
-            last = last[: both.start()] + last[both.end() :]
+            last = last[: both.start()] + both[1] + last[both.end() :]
             due = self.read(last).due
             actions[-1] = replace(actions[-1], due=actions[-1].due or due)
         return actions + self._read_steps(last, () if start else owners)
@@ -405,7 +406,10 @@ def _has_own_subject(clause: str, task: str, owners: Sequence[str]) -> bool:
     head = clause.removesuffix(task)
     is_labelled = head != clause and head.endswith((": ", " - ", " \u2013 "))
     is_present = head == clause or (means_everyone(owners[0]) and head.count(" ") == 1)
-    return is_labelled or (is_present and starts_with_verb(task))
+    is_whole = " " in task and not vocabulary.mentions(
+        _DEPENDENT, task.partition(",")[0]
+    )
+    return is_labelled or (is_present and starts_with_verb(task) and is_whole)
 
 
 def _has_deadline(action: ProposedAction) -> bool:

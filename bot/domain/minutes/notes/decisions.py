@@ -400,6 +400,8 @@ class DecisionCollector:
             # In the register, "Jo proposed ..." alone would not read as a decision.
             if motions.is_motion(self._motion):
                 text = _joined(text, result)
+            elif text == self._agenda_item and not self._assembly.is_formal:
+                text = f"{text}: {result}"
             # After "The motion was referred back", "All agreed" may be about that.
             is_doubted = self._motion and self._motion == self._doubted
             self._resolve(text)

@@ -10,7 +10,7 @@ from bot.domain.minutes.notes.prose import is_undecided
 from bot.domain.minutes.notes.vocabulary import mentions
 
 _ADVERBS = r"(?:(?:also|now|then|therefore|first|instead|just|all|still|myself) )*"
-_REQUEST = ", (?:(?:please )?(?:could|can) you|please)"
+_REQUEST = r"(?:[,:]| [-\u2013]) (?:(?:please )?(?:could|can) you|please)"
 _QUESTION = re.compile(r"^(?:Can|Could) ([A-ZÀ-Þ]\w+) (?:please )?")
 _QUESTION_TO_ALL = re.compile(
     r"(?:Can|Could|Would) (?:(?:each|every) (?:cluster|member|one of you|of you)"

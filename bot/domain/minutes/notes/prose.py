@@ -48,7 +48,7 @@ _IMPERSONAL = (
 _NOT_FOR_THE_REGISTER = f"{vocabulary.OPINION}|{signals.HANDOVER}"
 _AGREED_OPINION = rf" (?:that )?(?:this|it) (?:(?:is|would be) )?{vocabulary.OPINION}\b"
 _ASSIGNS = re.compile(
-    r" (?:(?:is going |volunteered |(?:has )?agreed |promised )?to|will)"
+    r"(?: (?:(?:is going |volunteered |(?:has )?agreed |promised )?to|will)|, please)"
     r" (?!(?:the|an?|all|be(?! \w+ing)|have been) )[a-z]"
 )
 _AFTER_TOPIC = re.compile(r"^|[:;,] (?:so |and )?| (?:[-\u2013\u2014→]|[-=]+>) ")

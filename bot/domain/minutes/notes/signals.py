@@ -47,7 +47,14 @@ HANDOVER = any_of(r"""(?:tak\w+|took|hand\w*) (?:\w+ ){0,3}?over, reassigned,
     taking (?:it|this), mov\w+ (?:it |this )?from,
     (?:pass\w*|gives?|goes|hands?) (?:it |this |from \w+ )(?:on |over )?to,
     (?:passes|(?:^|(?<=[-\d] ))goes|handed) to""")
+_AMOUNT = r"an?|one|two|three|four|six|\d"
+# Captures the length of a delay, apart from any "more".
+EXTENSION = (
+    rf"(?:(?:postponed|moved|extended|delayed|pushed)(?: back)? by ({_AMOUNT})"
+    rf"|({_AMOUNT}) more|another) (week|month)s?"
+)
 CHANGE = any_of(rf"""{HANDOVER}, postpon\w+, delayed, pushed, slipped, extended, moved,
+    slips? to, needs? (?:(?:{_AMOUNT}) more|another) (?:week|month)s?,
     held over, new (?:date|deadline|time), needs? (?:until|till), more time,
     try(?:ing)? again, we (?:move|push|shift|extend) (?:it|this|that|them)""")
 RESULT = f"{vocabulary.DONE}|(?!{CHANGE}){PAST}"

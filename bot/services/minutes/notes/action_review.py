@@ -17,7 +17,7 @@ from bot.domain.minutes.completion import Progress
 from bot.domain.minutes.corrections import action_values
 from bot.domain.minutes.drafts import NotesDraft, NotesItem
 from bot.domain.minutes.history import History
-from bot.domain.minutes.imports import NotesItemKind
+from bot.domain.minutes.imports import ItemValues, NotesItemKind
 from bot.domain.minutes.notes import signals
 from bot.domain.minutes.notes.duplicates import keywords
 from bot.domain.minutes.notes.people import starts_with_verb
@@ -53,7 +53,8 @@ def with_reports(
     history = statements.load_history(work, meeting, draft.held_on, actions=numbers)
     earlier = [*_earlier_actions(history, meeting)]
     key_of = note_items.member_keys(work, owners.index_of(work, names))
-    draft = _without_citations(draft, earlier, history, key_of)
+    if any(map(_may_only_cite, draft.items)) and not draft.is_template:
+        draft = _without_citations(draft, _reports(draft, earlier, history, key_of))
     stated = _stated_numbers(draft)
     others = (item for item in earlier if stated.isdisjoint(item.numbers))
     actions = sorted(others, key=lambda item: item.outcome.due or date.max)
@@ -80,11 +81,17 @@ def with_reports(
 
 
 def with_new_reports(
-    work: UserUnitOfWork, draft: NotesDraft, meeting: Meeting | None, names: SlackNames
+    work: UserUnitOfWork,
+    draft: NotesDraft,
+    meeting: Meeting | None,
+    names: SlackNames,
+    seen: Collection[ItemValues],
 ) -> NotesDraft:
-    """Apply the reports that resent notes add or change, and leave out the others."""
-    actions = (item for item in draft.items if not item.is_decision)
-    may_report = any(item.is_mention or not item.numbers for item in actions)
+    """Apply the reports that resent notes add or change, and leave out the others.
+
+    ``seen`` are the items of the saved minutes, as they were read.
+    """
+    may_report = not all(item.is_decision for item in draft.items)
     if draft.is_template or not (may_report or draft.changes):
         return draft
     numbers = _open_numbers(work)
@@ -95,29 +102,47 @@ def with_new_reports(
         if candidate.starts_at < history.blank.at
     ]
     key_of = note_items.member_keys(work, owners.index_of(work, names))
-    draft = _without_citations(draft, earlier, history, key_of)
     reports = _reports(draft, earlier, history, key_of)
+    fresh = [r for r in reports if is_new_text(r.cited_as + r.text, draft.changes)]
+    old = [report for report in reports if report not in fresh]
+    draft = _without_citations(_as_before(draft, old, history, seen), fresh)
     unstated = {*numbers} - _stated_numbers(draft)
     new = [
         part
-        for report in reports
-        if is_new_text(report.cited_as + report.text, draft.changes)
+        for report in fresh
         for part in split_by_cluster(report, history, key_of)
         if unstated.issuperset(part.action.numbers)
     ]
     changes = (*_changes(work, draft, new, key_of), *_cancellations(work, draft, new))
     changed = {item.numbers for item in changes}
-    # A line that only names an action would replace the answer about that action.
-    answered = {each.action for each in history.own if each.is_added_by_hand}
-    others = (
-        i for i in draft.items if not i.is_mention or answered.isdisjoint(i.numbers)
-    )
-    kept = (_unless_reported(item, reports, changed) for item in others)
+    kept = (_unless_reported(item, fresh, changed) for item in draft.items)
     return replace(
         draft,
         items=(*changes, *filter(None, kept)),
         to_review=tuple(map(_as_reported, new[:_MAX_TO_REVIEW])),
     )
+
+
+def _as_before(
+    draft: NotesDraft,
+    reports: Sequence[Report],
+    history: History,
+    seen: Collection[ItemValues],
+) -> NotesDraft:
+    """Leave out the items of unchanged reports that the saved minutes left out."""
+    texts = {each.text for each in seen}
+    answered = {each.action for each in history.own if each.is_added_by_hand}
+    listed = {each.action for each in history.own} - answered
+
+    def is_kept(item: NotesItem) -> bool:
+        is_reported = any(item in r.items or _only_cites(item, r) for r in reports)
+        # Its line would replace the answer about that action.
+        if answered.intersection(item.numbers) and not item.is_decision:
+            return not (is_reported or item.is_mention)
+        is_saved = item.cells.text in texts or listed.intersection(item.numbers)
+        return bool(is_saved) or not is_reported
+
+    return replace(draft, items=tuple(filter(is_kept, draft.items)))
 
 
 def with_unanswered_changes(
@@ -167,19 +192,10 @@ def _reports(
     return [*find_reports(text, actions, draft.items, key_of, reads_numbers=is_ours)]
 
 
-def _without_citations(
-    draft: NotesDraft,
-    actions: Sequence[NotesItem],
-    history: History,
-    key_of: Callable[[str], str],
-) -> NotesDraft:
+def _without_citations(draft: NotesDraft, reports: Sequence[Report]) -> NotesDraft:
     """Leave out the item of a line like "A-2 in progress", which is only a report."""
-    possible = [item for item in draft.items if _may_only_cite(item)]
-    if draft.is_template or not possible:
-        return draft
-    reports = _reports(draft, actions, history, key_of)
-    citing = [i for i in possible if any(_only_cites(i, each) for each in reports)]
-    return replace(draft, items=tuple(i for i in draft.items if i not in citing))
+    items = (i for i in draft.items if not any(_only_cites(i, r) for r in reports))
+    return replace(draft, items=tuple(items))
 
 
 def _may_only_cite(item: NotesItem) -> bool:
@@ -189,13 +205,14 @@ def _may_only_cite(item: NotesItem) -> bool:
 
 def _only_cites(item: NotesItem, report: Report) -> bool:
     """Whether an item has a report as its text, or else changes nothing."""
+    if not _may_only_cite(item):
+        return False
     action = report.action
     remark = after_title(item.cells.text, action.outcome.text)
     if remark == "":
         has_status = item.is_open or item.is_carried_forward
         has_change = any(getattr(item, name) for name in item.changed_fields)
-        is_own = item.numbers == action.numbers
-        return is_own and not (has_status or has_change)
+        return item.numbers == action.numbers and not (has_status or has_change)
     has_number = not {*action.numbers}.isdisjoint(listed_numbers(item.row or "")[0])
     is_report = not item.numbers or "text" in item.changed_fields
     is_numbered_report = has_number and is_report and not sets_task(item)
@@ -356,8 +373,10 @@ def _has_own_item(action: NotesItem, draft: NotesDraft) -> bool:
 
 
 def _is_mention(item: NotesItem) -> bool:
-    """Whether an item is linked to an action, but says nothing about it."""
-    return item.is_mention and item.selected and item.is_unchanged
+    """Whether an item is linked to an action, and leaves any news to its report."""
+    # The news may follow a status: "ongoing, new deadline 1 March".
+    has_remark = item.is_open and bool(item.remark) and item.row is None
+    return (item.is_mention or has_remark) and item.selected and item.is_unchanged
 
 
 def _described(

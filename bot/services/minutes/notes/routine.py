@@ -1,6 +1,7 @@
 """Ask about what every meeting settles, wherever its notes don't say."""
 
 from collections import Counter
+from collections.abc import Container
 from dataclasses import replace
 
 from bot.domain.common.permissions import Permission
@@ -14,7 +15,7 @@ from bot.domain.minutes.approvals import (
 )
 from bot.domain.minutes.corrections import imports_in_force
 from bot.domain.minutes.drafts import NotesDraft, NotesItem
-from bot.domain.minutes.imports import NotesItemKind, merge_attendance
+from bot.domain.minutes.imports import ItemValues, NotesItemKind, merge_attendance
 from bot.domain.minutes.notes.prose import (
     NEXT_DATE,
     decides_nothing_now,
@@ -46,9 +47,11 @@ def with_questions(
         return draft
     draft = _with_attendance(work, draft, meeting, names)
     draft = _with_approval(work, draft, names)
-    draft = _with_untouched(work, draft, meeting)
+    versions = minutes_rows.versions(work.session, meeting.id) if meeting else ()
+    seen = {item.read for each in imports_in_force(versions) for item in each.items}
+    draft = _with_untouched(draft, seen)
     if status is MinutesStatus.CIRCULATED:
-        return action_review.with_new_reports(work, draft, meeting, names)
+        return action_review.with_new_reports(work, draft, meeting, names, seen)
     return action_review.with_reports(work, draft, meeting, names)
 
 
@@ -192,12 +195,8 @@ def _with_stated_approval(draft: NotesDraft) -> NotesDraft:
     return replace(draft, approvals=tuple(ticked), items=tuple(items))
 
 
-def _with_untouched(
-    work: UserUnitOfWork, draft: NotesDraft, meeting: Meeting | None
-) -> NotesDraft:
+def _with_untouched(draft: NotesDraft, seen: Container[ItemValues]) -> NotesDraft:
     """Mark the suggestions that no earlier preview of these minutes has made."""
-    versions = minutes_rows.versions(work.session, meeting.id) if meeting else ()
-    seen = {item.read for each in imports_in_force(versions) for item in each.items}
     items = (
         replace(item, is_untouched=_is_suggested(item) and item.cells not in seen)
         for item in draft.items
