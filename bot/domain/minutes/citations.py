@@ -75,13 +75,10 @@ def _in_list(text: str, title: str) -> Citation | None:
     listed = _SEVERAL_SUBJECTS.match(text)
     if listed is None:
         return None
-    names = (
-        name for name in re.split(", | and ", listed[1]) if names_task(name, title)
-    )
-    name = next(names, "")
-    return (
-        Citation(title=title, after=text[listed.end() :], name=name) if name else None
-    )
+    for name in re.split(", | and ", listed[1]):
+        if names_task(name, title):
+            return Citation(title=title, after=text[listed.end() :], name=name)
+    return None
 
 
 def has_other_subject(remark: str, title: str, key_of: Callable[[str], str]) -> bool:

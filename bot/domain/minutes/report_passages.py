@@ -118,6 +118,7 @@ def _with_citations(
         has_number = reads_numbers and {*citation.numbers} >= {*action.numbers}
         if citation.has_title:
             is_cited = has_number or not (reads_numbers and citation.numbers)
+            is_cited &= not any(_is_other_task(item, action) for item in sentence.items)
         else:
             is_named = has_number or bool(citation.name)
             is_cited = is_named and citation.is_report and not has_task
@@ -132,6 +133,13 @@ def _with_citations(
         is_other_business=False,
         has_status=has_status,
     )
+
+
+def _is_other_task(item: NotesItem, action: NotesItem) -> bool:
+    """Whether an item gives someone other work than going on with this action."""
+    is_same = item.text.startswith(action.outcome.text) or mentions(_ALTERS, item.text)
+    is_other_owner = set(item.owners).isdisjoint(action.outcome.owners)
+    return sets_task(item) and bool(item.owners) and is_other_owner and not is_same
 
 
 def _read_lines(

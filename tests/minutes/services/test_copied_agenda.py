@@ -203,3 +203,33 @@ def test_resent_notes_keep_an_action_that_was_ticked_by_hand(group):
 
     assert group.statuses()[2] == "done"
     assert tuple(action.title for action in group.actions()) == TITLES
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "• A-1 Write the chapter on barriers - sent on Monday",
+        "• A-1 received",
+        "✅ Completed since the last meeting:\n• A-1 Write the chapter on barriers",
+    ],
+)
+@pytest.mark.parametrize("closed", [(1,), (1, 2, 3, 4, 5)])
+def test_report_on_an_action_that_is_already_done_changes_nothing(group, line, closed):
+    for number in closed:
+        group.do(commands.complete, number=number)
+
+    view = group.preview(2, f"Review of actions\n{line}")
+    group.confirm(view)
+
+    assert all(item.numbers == (1,) for item in view.draft.items)
+    assert states(group)[0] == EXPECTED[0]
+    assert tuple(action.title for action in group.actions()) == TITLES
+
+
+def test_new_task_beneath_an_action_is_no_new_date(group):
+    lines = "- A-1 Write the chapter on barriers\n  - Anna to review it by 1 March"
+
+    save(group, f"Review of actions\n{lines}")
+
+    assert states(group)[0] == ("open", "Piet Sousa", "2027-02-01")
+    assert states(group)[-1] == ("open", "Anna Tamm", "2027-03-01")

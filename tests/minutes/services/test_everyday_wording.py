@@ -239,3 +239,9 @@ def test_resent_report_is_read_as_it_was(group, text):
         return [(a.title, a.status, a.owner, a.due_on) for a in group.actions()]
 
     assert saved(text) == saved(f"{text}\n\nIt rained.")
+
+
+def test_request_keeps_the_deadline_after_its_question_mark(group):
+    (item,) = draft_of(group, "Actions\n- Piet, can you order the bus? By 4 June").items
+
+    assert (item.text, str(item.due)) == ("Order the bus", "2027-06-04")

@@ -114,7 +114,7 @@ class ActionReader:
         """Read an item without its marker; ``owners`` are those the marker names."""
         text = CARRIED_MARK.sub("", self.people.with_author(text)[:MAX_ITEM_LENGTH])
         if text.startswith("I ") or loose.is_request(text):
-            text = loose.find_task(text, self.people) or text
+            text = loose.find_task(text.replace("? ", ", "), self.people) or text
         text = prose.without_report(_BY_NEXT_MEETING.sub("", text), self.people)
         if _OWNER_COUNT.search(text):
             text = _OWNER_COUNT.sub("", text)
@@ -315,21 +315,13 @@ class ActionReader:
         reading = extracted.reading
         before = action.text.partition(reading.words)[0] if reading else ""
         is_raised = pattern(_RAISED).search(fold_aligned(before))
-        is_event = MONTH_OF_EVENT.search(action.text)
-        due = (
-            _day(reading, self.held_on)
-            if is_due and not (is_raised or is_event)
-            else None
-        )
+        is_other_day = is_raised or MONTH_OF_EVENT.search(action.text)
+        due = _day(reading, self.held_on) if is_due and not is_other_day else None
         if reading and due:
             action = replace(action, due_text=reading.words)
         # "Book the room for the workshop on 3 March" needs its date to make sense.
-        is_passing = _ENDS_WITH_WEEK.search(action.text)
-        is_cut = (
-            due
-            and extracted.title
-            and (extracted.is_sure or is_separated or is_passing)
-        )
+        is_apart = is_separated or _ENDS_WITH_WEEK.search(action.text)
+        is_cut = due and extracted.title and (extracted.is_sure or is_apart)
         return replace(action, text=extracted.title if is_cut else action.text, due=due)
 
 
@@ -406,9 +398,8 @@ def _has_own_subject(clause: str, task: str, owners: Sequence[str]) -> bool:
     head = clause.removesuffix(task)
     is_labelled = head != clause and head.endswith((": ", " - ", " \u2013 "))
     is_present = head == clause or (means_everyone(owners[0]) and head.count(" ") == 1)
-    is_whole = " " in task and not vocabulary.mentions(
-        _DEPENDENT, task.partition(",")[0]
-    )
+    is_dependent = vocabulary.mentions(_DEPENDENT, task.partition(",")[0])
+    is_whole = " " in task and not is_dependent
     return is_labelled or (is_present and starts_with_verb(task) and is_whole)
 
 

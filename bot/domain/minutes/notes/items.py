@@ -619,10 +619,7 @@ def _entries_of(
     if sum(map(is_reported_done, sentences)) > 1:
         return [replace(line, text=sentence) for sentence in sentences]
     for at, (last, following) in enumerate(pairwise(sentences), start=1):
-        is_result = vocabulary.mentions(
-            signals.RESULT, last
-        ) and not signals.is_doubtful(last)
-        if is_result and prose.find_assignment(following, people):
+        if signals.states_result(last) and prose.find_assignment(following, people):
             parts = (sentences[:at], sentences[at:])
             report, task = map(" ".join, parts)
             topic = prose.only_noun(report, people)

@@ -77,9 +77,8 @@ def find_task(sentence: str, people: NameRecogniser) -> str:
     """Reword "Anna books the room" as "Anna will book the room"; else return ""."""
     if request := _QUESTION_TO_ALL.match(sentence):
         return f"All will {request[1].partition('?')[0]}"
-    if (request := _INSTRUCTION_TO_ALL.match(sentence)) and starts_with_verb(
-        request[1]
-    ):
+    request = _INSTRUCTION_TO_ALL.match(sentence)
+    if request and starts_with_verb(request[1]):
         return f"All will {request[1]}{request[2]}"
     if (request := _PLEASE.match(sentence)) and starts_with_verb(request[1]):
         return request[1]

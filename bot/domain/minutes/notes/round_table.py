@@ -53,9 +53,9 @@ def _without_pronoun(text: str, people: NameRecogniser) -> str:
 def split_after_result(sentence: str) -> list[str]:
     """Split "survey finished, will write a summary" into the report and the task."""
     report, *task = _AFTER_RESULT.split(sentence, maxsplit=1)
-    if not task or signals.is_doubtful(report) or mentions(REFERS_BACK, task[0]):
+    if not task or mentions(REFERS_BACK, task[0]):
         return [sentence]
-    return [report, *task] if mentions(signals.RESULT, report) else [sentence]
+    return [report, *task] if signals.states_result(report) else [sentence]
 
 
 def _members_in(text: str, people: NameRecogniser) -> str:

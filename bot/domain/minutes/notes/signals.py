@@ -57,7 +57,7 @@ CHANGE = any_of(rf"""{HANDOVER}, postpon\w+, delayed, pushed, slipped, extended,
     slips? to, needs? (?:(?:{_AMOUNT}) more|another) (?:week|month)s?,
     held over, new (?:date|deadline|time), needs? (?:until|till), more time,
     try(?:ing)? again, we (?:move|push|shift|extend) (?:it|this|that|them)""")
-RESULT = f"{vocabulary.DONE}|(?!{CHANGE}){PAST}"
+_RESULT = f"{vocabulary.DONE}|(?!{CHANGE}){PAST}"
 DAY = rf"\d\d?(?:th|[./] ?\d+|(?: of)? (?:{'|'.join(month_abbr[1:]).lower()})\w*)"
 _IN_DOUBT = (
     rf"{vocabulary.RESERVATION}|{vocabulary.HEDGE}|not|\w+n['\u2019]t"
@@ -72,3 +72,8 @@ _IN_DOUBT = (
 def is_doubtful(sentence: str) -> bool:
     """Whether a sentence is a question, or has a negation, condition or reservation."""
     return "?" in sentence or mentions(_IN_DOUBT, sentence)
+
+
+def states_result(sentence: str) -> bool:
+    """Whether a sentence says without reservation that something has happened."""
+    return mentions(_RESULT, sentence) and not is_doubtful(sentence)

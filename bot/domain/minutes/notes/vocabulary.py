@@ -289,7 +289,7 @@ OPEN = _any(f"""new, open, re-?opened, ongoing, in progress, pending, continue[s
     in arbeit, loopt, pendiente""")
 NOTHING = _any(r"""none(?: .*)?, n/?a, nil, tb[acd], nothing(?: .*)?, nobody, aucune?,
     no (?:new |further |formal )?(?:action|decision|next step).*, neant, keine, niemand,
-    geen, ningun[oa]?, and \d+ more""")
+    geen, ningun[oa]?, and \d+ more, completed since the last meeting""")
 
 # Between an owner and the task. After the first kind the task reads well on its own.
 WILL = _any("""to, will(?: also)?, shall, should, must, needs? to, is to, are to,

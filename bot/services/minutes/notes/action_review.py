@@ -47,16 +47,20 @@ def with_reports(
     work: UserUnitOfWork, draft: NotesDraft, meeting: Meeting | None, names: SlackNames
 ) -> NotesDraft:
     """Return a draft with its checklist, and the cancellations and changes reported."""
-    numbers = _open_numbers(work)
+    citing = [] if draft.is_template else [*filter(_may_only_cite, draft.items)]
+    cited = (number for item in citing for number in (*item.numbers, *item.choices))
+    numbers = [*{*_open_numbers(work), *cited}]
     if not numbers:
         return replace(draft, to_review=())
     history = statements.load_history(work, meeting, draft.held_on, actions=numbers)
     earlier = [*_earlier_actions(history, meeting)]
+    still_open = [_closing_item(each) for each in earlier if each.is_open]
     key_of = note_items.member_keys(work, owners.index_of(work, names))
-    if any(map(_may_only_cite, draft.items)) and not draft.is_template:
-        draft = _without_citations(draft, _reports(draft, earlier, history, key_of))
+    if citing:
+        found = _reports(draft, [*map(_closing_item, earlier)], history, key_of)
+        draft = _without_citations(draft, found)
     stated = _stated_numbers(draft)
-    others = (item for item in earlier if stated.isdisjoint(item.numbers))
+    others = (item for item in still_open if stated.isdisjoint(item.numbers))
     actions = sorted(others, key=lambda item: item.outcome.due or date.max)
     text = "" if draft.is_template else draft.searched_text
     if not (actions and text):
@@ -396,16 +400,16 @@ def _open_numbers(work: UserUnitOfWork) -> list[int]:
     return [action.number for action in stored]
 
 
-def _earlier_actions(history: History, meeting: Meeting | None) -> Iterator[NotesItem]:
-    """Yield an unticked item that would close each earlier action."""
+def _earlier_actions(history: History, meeting: Meeting | None) -> Iterator[Candidate]:
+    """Yield the actions on which these minutes would be the latest report."""
     for candidate in candidates_of(history):
         # Minutes that have been withdrawn no longer speak for an action.
         is_own = meeting and (
             candidate.earlier or candidate.copies[0].meeting == meeting.number
         )
         is_earlier = candidate.starts_at <= history.blank.at and not is_own
-        if is_earlier and candidate.is_open and not candidate.is_continued:
-            yield _closing_item(candidate)
+        if is_earlier and not candidate.is_continued:
+            yield candidate
 
 
 def _closing_item(candidate: Candidate) -> NotesItem:
