@@ -35,6 +35,8 @@ _FROM_AGENDA = re.compile(
     r"|^[-•] and \d+ more *\n?"
     r"|(?<=Review of actions) — .* open(?: \(\d+ overdue\))?, \d+ min"
     r"|(?<= — as circulated), \d+ min"
+    r"| — [A-Z][a-z ]+, (?:[^,\n]+, )?\d+ min(?= *$)"
+    r"|(?::arrows(?:_|&#95;)counterclockwise:|\U0001f504) (?=\W*carried over)"
 )
 _SUBJECT = re.compile(r"(?i)^subject: .*\n+(?=dear |hi |hello )")
 _COURTESY = re.compile(r"^(?:thanks?|many|here|please|below|as|the|we)(?= )")

@@ -1,6 +1,7 @@
 """The earlier minutes and the recommendations that a meeting can approve."""
 
 import re
+from calendar import month_abbr
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 
@@ -13,7 +14,8 @@ _QUALIFIER = (
     r"(?:the|last|previous|earlier|draft|meetings?(?:'s)?|of|from|for|held|on|and|as"
     r"|to|that|it|we|group|members|was|were|are|be|been|have|a|an|true|accurate"
     r"|correct\w*|record|unanimously|with(?:out)?|no|one|changes?|amend\w+|circulated"
-    r"|comments?|is|signed|resolved|m-\d+|\d+(?:st|nd|rd|th)?|(?:jan|febr)uary|march|april|may"
+    r"|comments?|min|is|signed|resolved|m-\d+|\d+(?:st|nd|rd|th)?|(?:jan|febr)uary|march|april|may"
+    rf"|{'|'.join(month_abbr[1:]).lower()}|sept"
     rf"|june|july|august|\w+ber|(?:{_APPROVE})\w*|{_MINUTES})"
 )
 _REFERENCE = re.compile(r"\b[MR]-\d{1,6}\b")

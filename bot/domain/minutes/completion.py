@@ -41,7 +41,8 @@ _IS_DROPPED = re.compile(
     rf"|(.+?)(?:{_IS} (?:{_NOT_NEEDED})|(?::| -) (?:we drop (?:it|this)\b|dropped\W*$))"
 )
 _ENDS_WITH_DROP = re.compile(
-    r"(?i)(.+?)(?::| -) (?:.+, )?(?:so )?(?:we )?(?:drop|cancel) (?:it|this)\.?"
+    r"(?i)(.+?)(?::| -) (?:.+, )?(?:so )?(?:we )?(?:drop|cancel) (?:it|this)"
+    r"(?:, (.+)|\.)?"
 )
 _QUALIFIES_DROP = (
     f"{vocabulary.RESERVATION}|{vocabulary.HEDGE}|{signals.CHANGE}|unless|until|will"
@@ -104,7 +105,7 @@ _STATED_RESULT = re.compile(
 )
 # The writer's own verdict, in a clause of its own or directly before a remark.
 _VERDICT = re.compile(
-    rf"(?i)(?<=[.,:] )(?:{_FINISHED}|closed)\W*$|(?<!well) {_FINISHED}(?= [(-])"
+    rf"(?i)(?<=[.,:] )(?:{_FINISHED}|closed?)\W*$|(?<!well) {_FINISHED}(?= [(-])"
     r"|\b(?:can be|is|we) tick(?:ed)? (?:it )?off\b"
 )
 _GOES_ON = f"{signals.CHANGE}|still|yet"
@@ -219,7 +220,8 @@ def _drops(sentence: str, task: str) -> bool:
     """Whether a sentence is like "The list is no longer needed"."""
     if verdict := _ENDS_WITH_DROP.fullmatch(sentence):
         is_conditional = mentions(f"if|unless|otherwise|{vocabulary.HEDGE}", sentence)
-        return names_task(verdict[1], task) and not is_conditional
+        is_qualified = is_conditional or mentions(_QUALIFIES_DROP, verdict[2] or "")
+        return names_task(verdict[1], task) and not is_qualified
     reason, _, outcome = sentence.rpartition(", so ")
     outcome, _, remark = outcome.partition(", ")
     report = _IS_DROPPED.match(outcome)

@@ -24,7 +24,8 @@ _CONTINUATION = re.compile(
 
 def sets_task(item: NotesItem) -> bool:
     """Whether an item is an instruction with a subject of its own."""
-    return _is_instruction(item) and " " in item.text and not continues_task(item)
+    goes_on = continues_task(item) or mentions(f"^{signals.CHANGE}", item.text)
+    return _is_instruction(item) and " " in item.text and not goes_on
 
 
 def _is_instruction(item: NotesItem) -> bool:

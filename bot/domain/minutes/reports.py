@@ -1,7 +1,7 @@
 """Find what free notes report about the last minutes and each open action."""
 
 import re
-from calendar import month_name
+from calendar import month_abbr
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from itertools import islice, pairwise, takewhile
@@ -24,8 +24,7 @@ from bot.domain.minutes.report_matching import assign, evidence_for
 from bot.domain.minutes.report_passages import Passage, Sentence, read_passages
 
 _APPROVED = "approved|adopted|accepted|confirmed|agreed|ok"
-_DURATION = re.compile(r", \d+ min$")
-_WHICH_MINUTES = re.compile(rf"(?i)\b(?:M-\d+|{'|'.join(month_name[1:])})\b")
+_WHICH_MINUTES = re.compile(rf"(?i)\b(?:M-\d+|{'|'.join(month_abbr[1:])})")
 _ALL_DONE = (
     r"^(?:[\w ]+: )?all (?:the )?(?:open |other |old |previous )?(?:action|task)s?"
     r"(?: points| items)?(?: (?:from|of) (?:the )?last \w+)?"
@@ -61,7 +60,7 @@ class Report:
 
 def approves(text: str, minutes: Approval) -> bool:
     """Whether notes plainly say that these minutes, or the last ones, were approved."""
-    own = {minutes.ref.lower(), *minutes.title.lower().split()}
+    own = {minutes.ref.lower(), *_WHICH_MINUTES.findall(minutes.title.lower())}
     return any(
         only_approves_minutes(sentence)
         and own.issuperset(_WHICH_MINUTES.findall(sentence.lower()))
@@ -75,7 +74,7 @@ def _approving_sentences(text: str) -> Iterator[str]:
         if not mentions(_APPROVED, line):
             continue
         sentences = split_statements(line)
-        with_heading = f"{_DURATION.sub('', above)} {sentences[0]}"
+        with_heading = f"{above} {sentences[0]}"
         for sentence in (*sentences, with_heading):
             if mentions(_APPROVED, sentence) and not signals.is_doubtful(sentence):
                 yield sentence

@@ -31,6 +31,8 @@ def test_approval_beneath_its_heading_approves_the_minutes(group):
     for text in (
         "1. Minutes of last meeting\nApproved.\n\n2. Budget\nWe talked.",
         "Approval of the minutes of M-1 — as circulated, 5 min\nok, no comments",
+        "Approval of the minutes of M-1 — as circulated, 5 min\napproved",
+        "Jan minutes ok.",
     ):
         draft = draft_of(group, text)
         assert [each.selected for each in draft.approvals] == [True], text
@@ -46,6 +48,7 @@ def test_heading_alone_approves_no_minutes(group):
 def test_decision_without_a_subject(group):
     cases = {
         "Decided to run it in English only": "Decided to run it in English only",
+        "The group chose Studio Noord": "The group chose Studio Noord",
         "The paper will have 20 pages (agreed)": "The paper will have 20 pages",
     }
     for sentence, text in cases.items():
@@ -135,14 +138,16 @@ def test_agendas_own_lines_are_not_printed(group):
         "Agenda for M-2: Licence and figures\nTomorrow, 10:00\n"
         "15 of 90 minutes allocated.\nPresent: Anna\n"
         "Review of actions — 7 actions are open (5 overdue), 10 min\n"
-        "• A-2 moved to 15 June\n• and 2 more\n\nWe talked for 10 min",
+        "• A-2 moved to 15 June :arrows_counterclockwise: carried over twice\n"
+        "• and 2 more\n\n1. Licence — Discussion, 10 min\nWe talked for 10 min",
     )
 
     notes = group.printed(2).partition("## Notes")[2].partition("## Action list")[0]
 
     printed = " ".join(notes.split())
-    assert (
-        printed == "### Review of actions - A-2 moved to 15 June We talked for 10 min"
+    assert printed == (
+        "### Review of actions - A-2 moved to 15 June carried over twice "
+        "### 1&#46; Licence We talked for 10 min"
     )
 
 
@@ -245,3 +250,65 @@ def test_request_keeps_the_deadline_after_its_question_mark(group):
     (item,) = draft_of(group, "Actions\n- Piet, can you order the bus? By 4 June").items
 
     assert (item.text, str(item.due)) == ("Order the bus", "2027-06-04")
+
+
+def test_numbered_change_outside_a_list_is_no_new_task(group):
+    text = (
+        "A-1 still open, Piet will try again by 26 March\nA-2: no time, Piet takes over"
+    )
+
+    changes = [(i.numbers, i.changed_fields) for i in draft_of(group, text).items]
+
+    assert sorted(changes) == [((1,), ("due",)), ((2,), ("owners",))]
+
+
+def test_lines_in_lower_case_are_separate_tasks(group):
+    text = (
+        "todo\npiet - write short report of the hamburg visit for linkedin, 23/7\n"
+        "anna - proofread the chapters until 27/8"
+    )
+
+    assert [(item.text, str(item.due)) for item in draft_of(group, text).items] == [
+        ("Write short report of the hamburg visit for linkedin", "2027-07-23"),
+        ("Proofread the chapters", "2027-08-27"),
+    ]
+
+
+def test_short_name_of_another_month_approves_no_minutes(group):
+    assert not draft_of(group, "Dec minutes ok.").approvals[0].selected
+
+
+def test_reason_may_follow_drop_it(group):
+    (item,) = draft_of(group, f"{SPEAKER}drop it, they are not interested").items
+
+    assert (item.selected, item.is_cancelled) == (True, True)
+
+
+def test_analysis_reports_on_a_task_to_analyse(database):
+    group = after_first_minutes(database, "Action: Piet to analyse the answers")
+
+    (item,) = draft_of(group, "Piet has finished the analysis.").to_review
+
+    assert item.selected or item.is_untouched
+
+
+def test_owner_may_follow_a_label_that_the_task_repeats(group):
+    text = "Next steps\n• Photos: Every cluster sends two photos by 10 September."
+
+    (item,) = draft_of(group, text).items
+
+    assert (item.text, item.owners) == ("Send two photos", ("*",))
+
+
+def test_task_about_a_person_names_what_it_is_about(group):
+    (item,) = draft_of(group, "Jo's photo hasn't arrived, I'll chase her.").items
+
+    assert item.text == "Chase her (Jo's photo)"
+
+
+def test_date_in_a_paragraph_that_goes_on_to_other_things(group):
+    text = (
+        "Hi all,\n\nsummary of today's call (12 February). The minutes were approved."
+    )
+
+    assert str(draft_of(group, text).stated_on) == "2027-02-12"

@@ -728,3 +728,11 @@ def test_corrected_owner_is_offered_as_an_assignment(text):
 )
 def test_only_an_action_that_one_manages_is_reassigned(text):
     assert "assign" not in outcome(text)
+
+
+@pytest.mark.parametrize(
+    "text",
+    ["Change D-9 to: Final event on 25 November", "D-9 is wrong, it is the 25th"],
+)
+def test_decision_to_correct_is_shown(text):
+    assert outcome(text) == "/decision show D-9"

@@ -45,8 +45,9 @@ MONTH_OF_EVENT = re.compile(
     r" (?:at|for|about) (?:the|an?|our) (?:\w+ ){0,2}"
     r"(?:conference|congress|summit|workshop|webinar|event|fair|visit) in [A-Z]\w+\.?$"
 )
-# In a title, these words would soon be wrong.
-_ENDS_WITH_WEEK = re.compile(r"(?<! for)(?<! of) (?:(?:this|next) week|tomorrow)\.?$")
+_FINAL_DEADLINE = re.compile(
+    r"(?<! for)(?<! of) (?:(?:this|next) week|tomorrow|until \d+[./]\d+)\.?$"
+)
 _FOR_BOTH = re.compile(r"(?:, | \()both( (?:by|before|until) [^()]+)\)?")
 _RAISED = rf"\b{vocabulary.RAISED}(?: on| am)?:? $"
 # That is when an action without a date is due.
@@ -145,9 +146,7 @@ class ActionReader:
             action = self._with_due(action)
         if action.number:
             action = self._without_title(action)
-        owners = action.owners or self.people.within(action.text)
-        task = self.people.without_me(_without_label(action.text))
-        return replace(action, text=as_sentence(task), owners=owners)
+        return self._with_final_text(action)
 
     def read_all(self, text: str, owners: tuple[str, ...] = ()) -> list[ProposedAction]:
         """Read an item that may hold several actions: "Anna to ask; Piet to answer"."""
@@ -227,6 +226,14 @@ class ActionReader:
             and not vocabulary.mentions(vocabulary.TAKES_PEOPLE, first.text)
         )
         return has_modal and is_complete and (is_known or starts_with_verb(task))
+
+    def _with_final_text(self, action: ProposedAction) -> ProposedAction:
+        owners = action.owners or self.people.within(action.text)
+        task = _without_label(action.text)
+        if task != action.text and not owners:
+            owners, task = self.people.leading(task)
+        task = self.people.without_me(task)
+        return replace(action, text=as_sentence(task), owners=owners)
 
     def _without_title(self, action: ProposedAction) -> ProposedAction:
         """Read a number that is followed only by a status, a date or an owner."""
@@ -320,9 +327,11 @@ class ActionReader:
         if reading and due:
             action = replace(action, due_text=reading.words)
         # "Book the room for the workshop on 3 March" needs its date to make sense.
-        is_apart = is_separated or _ENDS_WITH_WEEK.search(action.text)
-        is_cut = due and extracted.title and (extracted.is_sure or is_apart)
-        return replace(action, text=extracted.title if is_cut else action.text, due=due)
+        is_cut = due and extracted.title and (extracted.is_sure or is_separated)
+        text = extracted.title if is_cut else action.text
+        return replace(
+            action, text=_FINAL_DEADLINE.sub("", text) if due else text, due=due
+        )
 
 
 def read_due(text: str, held_on: date) -> date | None:

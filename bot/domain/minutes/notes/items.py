@@ -496,7 +496,10 @@ class ItemCollector:
         for before, sentence, after in zip(
             padded, padded[1:], padded[2:], strict=False
         ):
-            topic = prose.only_noun(before, self._reader.people) or self._topic_of(line)
+            lead_in = sentence.partition(", I")[0] if ", I" in sentence else before
+            topic = prose.only_noun(lead_in, self._reader.people) or self._topic_of(
+                line
+            )
             is_statement = not (sentence[MAX_ITEM_LENGTH:] or sentence.endswith("?"))
             is_task = is_statement and self._is_commitment(sentence)
             if not is_task or has_vote or self._assembly.agrees(sentence):

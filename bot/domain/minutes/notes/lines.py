@@ -44,6 +44,7 @@ _STRUCK = re.compile(r"~~?[^~\s][^~]{2,}[^~\s]~(?!\w)|<(?:s|del|strike)>")
 DELETED = re.compile(r"~~[^~]+~~")
 _BOLD_TOPIC = re.compile(r"\*\*([^*]{1,100}[^\W_])\*\* (?=[A-Z])")
 _LABEL = re.compile(r"[^:.]{1,40}:(?:\s|$)|[\[@]|<(?!http)")
+_NAME_AND_DASH = re.compile(r"\w+(?: (?:[+&]|and) \w+)? [-\u2013] ")
 _MAIL_WRAP = re.compile(r"(?m)^.{55,80}\n[> ]{0,9}[a-z]{2}")
 # Mail programs put a long link on its own line, however short the lines around it.
 _BREAK_AT_LINK = re.compile(r"[a-z]+\n<?https?://|<?https?://\S*[^.\s]\n[a-z]")
@@ -234,7 +235,8 @@ def _continues(
     is_closed = first.level or first.cells or last.is_bold or last.text.endswith(":")
     if is_new or is_closed or _LABEL.match(line.text):
         return False
-    if line.text[0].isupper() and status_of(line.text):
+    is_next_entry = _NAME_AND_DASH.match(first.text) and _NAME_AND_DASH.match(line.text)
+    if is_next_entry or (line.text[0].isupper() and status_of(line.text)):
         return False
     if first.is_bullet and line.indent > first.indent:
         return True

@@ -219,7 +219,13 @@ def _head(lines: Sequence[NotesLine]) -> list[str]:
         takewhile(lambda t: not pattern(_MARKED_LINE).match(fold_aligned(t)), texts)
     )
     skipped = rf"\b(?:{vocabulary.OTHER_MEETING}|{vocabulary.ACTION}|{_DEADLINE})\b"
-    return [line for line in head if not pattern(skipped).search(fold_aligned(line))]
+    # A paragraph may begin with the date, and go on to the last minutes.
+    parts = ((line, split_statements(line)[0]) for line in head)
+    kept = (
+        next((p for p in each if not pattern(skipped).search(fold_aligned(p))), "")
+        for each in parts
+    )
+    return [*filter(None, kept)]
 
 
 def meeting_date(lines: Sequence[NotesLine], around: date) -> date | None:

@@ -29,7 +29,7 @@ _GROUP_DECIDES = (
     r"(?: has| have| also| then| unanimously| ultimately| therefore| all)* "
     r"(?:(?P<firm>(?:decided|resolved|voted|took the decision)"
     r" (?:to|not|that|on|against)"
-    r"|approved|adopted|settled on)"
+    r"|approved|adopted|settled on|chose)"
     r"|agree[ds]? (?:(?P<to>to|not to)|that|on)|(?<=we )agreed) (?P<rest>.+)"
 )
 _IMPERSONAL = (
@@ -112,7 +112,8 @@ _AFTER_NOUN = "|".join(
     sorted(vocabulary.FILLERS | vocabulary.NOT_NAMES - vocabulary.VERBS)
 )
 _NOUN_PHRASE = re.compile(
-    rf"(?i)\b(?:the|an?|our) (\w\w+(?: (?!(?:{_AFTER_NOUN}|{signals.PAST}|was|were"
+    r"(?i)\b(?:(?:the|an?|our) |(?=(?!it|that|let)\w+'s \w))"
+    rf"((?:\w+'s )?\w\w+(?: (?!\w+n't|(?:{_AFTER_NOUN}|{signals.PAST}|was|were"
     r"|ha[sd]|have|last|yesterday|today|still|looks|\w+ly)\b)\w+){0,2})"
 )
 _SHORT_LABEL = re.compile(r"(\w+(?: \w+){0,2}): ")

@@ -30,7 +30,7 @@ _POSSIBLE_DEADLINE = re.compile(
 )
 _VAGUE = re.compile(
     r"\w+(?: (?:it|them)\b.*| this(?: \w+)?|(?: \w+){1,3} of it)?"
-    r"|(?:Ask|Call|Contact) (?:his|her|their|our) \w+"
+    r"|\w+ (?:him|her)|(?:Ask|Call|Contact) (?:his|her|their|our) \w+"
 )
 _MAX_NAME_WORDS = 10
 _MAX_TASKS = 12
