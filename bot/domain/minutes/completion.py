@@ -221,7 +221,7 @@ def _drops(sentence: str, task: str) -> bool:
     if verdict := _ENDS_WITH_DROP.fullmatch(sentence):
         is_conditional = mentions(f"if|unless|otherwise|{vocabulary.HEDGE}", sentence)
         is_qualified = is_conditional or mentions(_QUALIFIES_DROP, verdict[2] or "")
-        return names_task(verdict[1], task) and not is_qualified
+        return names_task(verdict[1], task) and not (is_qualified or "?" in sentence)
     reason, _, outcome = sentence.rpartition(", so ")
     outcome, _, remark = outcome.partition(", ")
     report = _IS_DROPPED.match(outcome)

@@ -112,13 +112,13 @@ def _remark(
     key_of: Callable[[str], str],
 ) -> Sequence[NotesLine]:
     """Return the line beneath a title, unless it begins another subject."""
-    first, second, *_ = *below, _NO_LINE, _NO_LINE
+    first = below[0] if below else _NO_LINE
     is_no_prose = first.is_bullet or first.is_title or first.cells
     if is_no_prose or cites_number(first.text) or _title_in(first, titles):
         return []
     if not states_progress(first.text):
         return []
-    if _title_in(second, titles):
+    if any(_title_in(line, titles) for line in below[1:2]):
         return [first]
     # After the last action, the line may be about all of them or the next topic.
     opening = split_statements(first.text)[0]

@@ -408,7 +408,7 @@ def _earlier_actions(history: History, meeting: Meeting | None) -> Iterator[Cand
             candidate.earlier or candidate.copies[0].meeting == meeting.number
         )
         is_earlier = candidate.starts_at <= history.blank.at and not is_own
-        if is_earlier and not candidate.is_continued:
+        if is_earlier and not (candidate.is_continued or candidate.has_lapsed):
             yield candidate
 
 
