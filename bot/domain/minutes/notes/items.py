@@ -1,7 +1,7 @@
 """Collect the actions and decisions in meeting notes, line by line."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import pairwise
 
@@ -492,14 +492,8 @@ class ItemCollector:
         # "Anna agreed to ask" is no decision, unless the meeting voted on it.
         has_vote = vocabulary.mentions(_VOTED, line.text)
         others = []
-        padded = ["", *prose.split_statements(line.text), ""]
-        for before, sentence, after in zip(
-            padded, padded[1:], padded[2:], strict=False
-        ):
-            lead_in = sentence.partition(", I")[0] if ", I" in sentence else before
-            topic = prose.only_noun(lead_in, self._reader.people) or self._topic_of(
-                line
-            )
+        for before, sentence, after in _with_neighbours(line.text):
+            topic = self._subject_of(sentence, before) or self._topic_of(line)
             is_statement = not (sentence[MAX_ITEM_LENGTH:] or sentence.endswith("?"))
             is_task = is_statement and self._is_commitment(sentence)
             if not is_task or has_vote or self._assembly.agrees(sentence):
@@ -563,6 +557,11 @@ class ItemCollector:
             self._assigned.append(with_topic(firm, label or topic))
         return True
 
+    def _subject_of(self, sentence: str, before: str) -> str:
+        """Return what "it" means in a task, from the clause or sentence before it."""
+        clause, writers_task, _ = sentence.partition(", I")
+        return prose.only_noun(clause if writers_task else before, self._reader.people)
+
     def _topic_of(self, line: NotesLine) -> str:
         """Return a line's agenda item, or else a few words on the line above it."""
         is_heading = _PLAIN_HEADING.fullmatch(self._previous)
@@ -611,6 +610,12 @@ class ItemCollector:
             self._actions.append((self._list, item))
             self._has_actions_in_text |= not line.cells
             self._item = line
+
+
+def _with_neighbours(paragraph: str) -> Iterator[tuple[str, str, str]]:
+    """Yield each sentence between the one before it and the one after it."""
+    padded = ["", *prose.split_statements(paragraph), ""]
+    return zip(padded, padded[1:], padded[2:], strict=False)
 
 
 def _entries_of(

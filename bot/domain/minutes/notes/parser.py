@@ -218,14 +218,11 @@ def _head(lines: Sequence[NotesLine]) -> list[str]:
     head = list(
         takewhile(lambda t: not pattern(_MARKED_LINE).match(fold_aligned(t)), texts)
     )
-    skipped = rf"\b(?:{vocabulary.OTHER_MEETING}|{vocabulary.ACTION}|{_DEADLINE})\b"
+    skipped = f"{vocabulary.OTHER_MEETING}|{vocabulary.ACTION}|{_DEADLINE}"
+    is_skipped = partial(vocabulary.mentions, skipped)
     # A paragraph may begin with the date, and go on to the last minutes.
-    parts = ((line, split_statements(line)[0]) for line in head)
-    kept = (
-        next((p for p in each if not pattern(skipped).search(fold_aligned(p))), "")
-        for each in parts
-    )
-    return [*filter(None, kept)]
+    openings = (split_statements(t)[0] if is_skipped(t) else t for t in head)
+    return [text for text in openings if text and not is_skipped(text)]
 
 
 def meeting_date(lines: Sequence[NotesLine], around: date) -> date | None:
