@@ -5,9 +5,10 @@ from collections.abc import Callable
 from dataclasses import dataclass
 
 from bot.domain.actions.numbers import listed_numbers
-from bot.domain.minutes.completion import names_task, states_progress, stems, subject_of
+from bot.domain.minutes.completion import states_progress, subject_of
 from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.people import strip_edges
+from bot.domain.minutes.task_words import names_task, stems
 
 # Without its hyphen, "A4" is a paper size unless a status follows it.
 _NUMBER = re.compile(

@@ -5,60 +5,36 @@ from enum import Enum, auto
 
 from bot.domain.common.folding import fold_aligned
 from bot.domain.minutes.notes import signals, vocabulary
-from bot.domain.minutes.notes.duplicates import keywords
 from bot.domain.minutes.notes.loose import may_decide
-from bot.domain.minutes.notes.people import starts_with_verb
 from bot.domain.minutes.notes.phrases import any_of
 from bot.domain.minutes.notes.prose import split_statements
 from bot.domain.minutes.notes.vocabulary import mentions
+from bot.domain.minutes.task_results import results_of, states_drop, states_result
+from bot.domain.minutes.task_words import (
+    last_step,
+    main_stems,
+    stems,
+)
 
 _FINISHED = "(?:done|completed?|finished)"
-_IS = r"(?: (?:is|are|was|were|has|have|been|now))*"
-# Each captures the words that say what has been finished or dropped.
-_IS_FINISHED = re.compile(
-    rf"(?i)(.+?){_IS} {_FINISHED}(?:\W*$|, )"
-    r"|.*\b(?:(?:has|have) (?:finished|completed)|(?:finished|completed) the) (.+)"
-)
-_CLAUSE_END = re.compile(r"[,;] | and | (?:says|said|reported|confirmed|me|us) that ")
 # "Drafted and will be sent" is one statement of how a task stands.
 _NEXT_CLAUSE = re.compile(
     r"(?<=[,.]) | (?=and (?![^,.]*so far)"
     r"(?!(?:\w+ ){0,2}(?:will|should|must|needs?|not|\w+n.t)\b))"
 )
-_LABELLED_DONE = re.compile(rf"(?i)\W*(.+?)(?::| -) .*, {_FINISHED}\W*")
 _SEND = "send|circulate|distribute|share"
-# What else shows that a task is finished, by the task's verb.
-_RESULTS = {
-    "write|draft|prepare|make|create|set|build|design": (
-        "ready|(?<=is )up|live|online|sent|published|delivered|submitted"
-    ),
-    _SEND: "sent|(?:went|gone) out|(?<=is )out|(?<=are )out",
-}
-_DID_IT = r"(?::| -) \w+ (?:did|has done) (?:it|them)"
-_NOT_NEEDED = "no longer (?:needed|required|relevant)|(?:is|are|was|were) dropped"
-_IS_DROPPED = re.compile(
-    r"(?i)\W*we drop ([^,;]+)"
-    rf"|(.+?)(?:{_IS} (?:{_NOT_NEEDED})|(?::| -) (?:we drop (?:it|this)\b|dropped\W*$))"
-)
-_ENDS_WITH_DROP = re.compile(
-    r"(?i)(.+?)(?::| -) (?:.+, )?(?:so )?(?:we )?(?:drop|cancel) (?:it|this)"
-    r"(?:, (.+)|\.)?"
-)
-_QUALIFIES_DROP = (
-    f"{vocabulary.RESERVATION}|{vocabulary.HEDGE}|{signals.CHANGE}|unless|until|will"
-)
-_PREPOSITION = re.compile(" (?:of|for|from|to|into|in|on|at|with|about) ")
-_PARTICIPLE = re.compile(
-    r"\b(?:has|have|been|is|are|was|were|(?P<subject>s?he|[A-ZÀ-Þ]\w+))"
-    rf" (?P<verb>{vocabulary.PARTICIPLE})\b"
-)
+_NOT_DROPPED = r"(?:not|never|\w+n.t)(?: \w+)? (?:drop|scrap|cancel|abandon|shelv)\w*"
+_QUALIFIES_DROP = any_of(rf"""{vocabulary.RESERVATION}, {vocabulary.HEDGE},
+    {signals.CHANGE}, unless, until, otherwise, whether, will, [cw]ould, should, may,
+    {_NOT_DROPPED}""")
 # Words for only a part or a stage of some work.
 _PARTS = "draft outline part section chapter structure plan idea"
 _DIGITS = re.compile(r"\b\d\b")
 _ALL = "all|each|every"
 # Before a word in lower case, so not the day in "3 May".
 _QUANTITY = re.compile(
-    r"(?<!all )\b(?i:\d+|one|two|three|four|five|six|seven|eight|most|several|few)"
+    r"(?<!all )\b(?i:\d+|one|two|three|four|five|six|seven|eight|nine|ten|twelve"
+    r"|most|several|few)"
     r"(?= [a-z])(?! day| week| month| eur)"
 )
 _FEW = r"\d|one|two|three|four|five|six"
@@ -108,7 +84,7 @@ _VERDICT = re.compile(
     rf"(?i)(?<=[.,:] )(?:{_FINISHED}|closed?)\W*$|(?<!well) {_FINISHED}(?= [(-])"
     r"|\b(?:can be|is|we) tick(?:ed)? (?:it )?off\b"
 )
-_GOES_ON = f"{signals.CHANGE}|still|yet"
+_GOES_ON = f"{signals.CHANGE}|still|yet|{_NOT_DROPPED}"
 _WORD = re.compile(r"\w+")
 
 
@@ -141,13 +117,13 @@ def progress_of(report: str, task: str, *, is_listed: bool) -> Progress:
     report = _without_content(report, task)
     sentences = split_statements(report)
     firm = [each for each in sentences if not signals.is_doubtful(each)]
-    if any(_drops(each, task) for each in sentences):
-        return Progress.DROPPED
     others = _without_words_of(task, report)
     _, *later = split_statements(others)
     has_remainder = any(mentions(_UNFINISHED, each) for each in later)
     if not has_remainder and any(_finishes(each, task) for each in firm):
         return Progress.DONE
+    if any(_drops(each, task) for each in sentences):
+        return Progress.DROPPED
     if mentions(signals.CALLED_OFF, others) and not mentions(_GOES_ON, others):
         return Progress.PROBABLY_DROPPED
     if mentions("^ask", task):  # elsewhere, having asked is only a first step
@@ -160,7 +136,7 @@ def progress_of(report: str, task: str, *, is_listed: bool) -> Progress:
 def _without_content(report: str, task: str) -> str:
     """Leave out what came of a talk, mailing or enquiry, which is not its progress."""
     report = _FINDINGS.sub(r"\1", report)
-    if mentions(f"^(?:{_SEND}|write to)", task) and not _has_steps(task):
+    if mentions(f"^(?:{_SEND}|write to)", task) and last_step(task) == task:
         report = _NO_ANSWER.sub("", _RESPONSES.sub("", report))
     is_open = mentions(f"{_UNFINISHED}|next (?:week|month)", report)
     is_answered = mentions(_ENQUIRY, task) and not is_open
@@ -207,7 +183,7 @@ def _extent_of(report: str, task: str, *, is_listed: bool) -> Progress:
     has_result = mentions(f"{results_of(task)}|closed|ok", report)
     is_named = bool(stems(report) & main_stems(task))
     is_plain = has_result and is_named and not signals.is_doubtful(report)
-    if is_listed and is_plain and not _has_steps(task):
+    if is_listed and is_plain and last_step(task) == task:
         return Progress.DONE
     rest, verdicts = _VERDICT.subn("", report)
     if is_named and verdicts and not signals.is_doubtful(rest):
@@ -217,83 +193,14 @@ def _extent_of(report: str, task: str, *, is_listed: bool) -> Progress:
 
 
 def _drops(sentence: str, task: str) -> bool:
-    """Whether a sentence is like "The list is no longer needed"."""
-    if verdict := _ENDS_WITH_DROP.fullmatch(sentence):
-        is_conditional = mentions(f"if|unless|otherwise|{vocabulary.HEDGE}", sentence)
-        is_qualified = is_conditional or mentions(_QUALIFIES_DROP, verdict[2] or "")
-        return names_task(verdict[1], task) and not (is_qualified or "?" in sentence)
-    reason, _, outcome = sentence.rpartition(", so ")
-    outcome, _, remark = outcome.partition(", ")
-    report = _IS_DROPPED.match(outcome)
-    if not report or signals.is_doubtful(outcome) or "?" in remark:
-        return False
-    if mentions("if|unless", reason) or mentions(_QUALIFIES_DROP, remark):
-        return False
-    subject = report[1] or report[2]
-    # A reason that names the task lets the rest use any one of its words.
-    is_explained = stems(reason) & main_stems(task) and stems(subject) <= stems(task)
-    return names_task(subject, task) or bool(is_explained)
+    """Whether a sentence gives up a task without any condition."""
+    is_qualified = "?" in sentence or mentions(_QUALIFIES_DROP, sentence)
+    return not is_qualified and states_drop(sentence, task)
 
 
 def _finishes(sentence: str, task: str) -> bool:
-    """Whether a sentence is like "The list is done" or "It has been drafted"."""
-    if _is_partial(sentence, task):
-        return False
-    if any(_states_result(clause, task) for clause in _CLAUSE_END.split(sentence)):
-        return True
-    if labelled := _LABELLED_DONE.fullmatch(sentence):
-        return names_task(labelled[1], task)
-    report = _IS_FINISHED.match(sentence)
-    if report and names_task((report[1] or report[2]).rpartition(", so ")[2], task):
-        return True
-    verb, _, rest = task.partition(" ")
-    last_step = task.rpartition(" and ")[2]
-    verb = last_step.partition(" ")[0] if starts_with_verb(last_step) else verb
-    rest = rest if starts_with_verb(task) else task
-    subject = keywords(re.split(" (?:by|before) ", rest)[0])
-    # What follows a comma may be about something else.
-    shared = len(subject & keywords(report[0] if report else sentence))
-    is_named = shared * 2 > len(subject)
-    for participle in _PARTICIPLE.finditer(sentence):
-        form = vocabulary.IRREGULAR.get(participle["verb"], participle["verb"])
-        if form.startswith(verb.lower()):
-            result = re.split(",| and ", sentence[participle.end() :])[0]
-            # "Anna updated the group on the website" doesn't update the website.
-            if participle["subject"]:
-                is_named &= names_task(_PREPOSITION.split(result)[0], task)
-            return is_named or names_task(result, task)
-    if report and report[2]:  # "the outline of the summary" isn't the summary
-        is_named &= bool(stems(report[2].partition(" of ")[0]) & stems(task))
-    return is_named and bool(report)
-
-
-def _states_result(clause: str, task: str) -> bool:
-    """Whether a clause has only a task's words and its result: "The page is live"."""
-    results = results_of(task)
-    stated = re.fullmatch(
-        r"(?i)\W*(?:(?:\w+ )?(?:has )?"
-        rf"(?:finished|did|(?:{results})(?= the | his | her )) (.+?)"
-        r"(?: a?round| out)?(?: last \w+| yesterday)?"
-        rf"|(?:both )?(.+?)(?:{_IS} (?:{results})|{_DID_IT})"
-        r"(?: (?:on|last) .+| in (?-i:[A-Z])\w+| yesterday| as well| too)?)\W*",
-        clause,
-    )
-    if stated is None or _has_steps(task):
-        return False
-    return names_task(stated[1] or stated[2], task)
-
-
-def results_of(task: str) -> str:
-    """Return a pattern for the words that say that a task is finished."""
-    verb = task.partition(" ")[0].lower()
-    irregular = [past for past, base in vocabulary.IRREGULAR.items() if base == verb]
-    regular = rf"{re.escape(verb.removesuffix('e'))}\w?ed"
-    others = [words for verbs, words in _RESULTS.items() if re.fullmatch(verbs, verb)]
-    return "|".join((_FINISHED, regular, *irregular, *others))
-
-
-def _has_steps(task: str) -> bool:
-    return " and " in task and starts_with_verb(task.rpartition(" and ")[2])
+    """Whether a sentence states the result of the whole task."""
+    return states_result(sentence, task) and not _is_partial(sentence, task)
 
 
 def _is_partial(sentence: str, task: str) -> bool:
@@ -311,27 +218,3 @@ def _is_partial(sentence: str, task: str) -> bool:
 
 def _quantities(text: str) -> set[str]:
     return {word.lower() for word in _QUANTITY.findall(text)}
-
-
-def names_task(phrase: str, task: str) -> bool:
-    """Whether a phrase has only a task's words, including its verb or its object."""
-    words = stems(phrase)
-    return words <= stems(task) and bool(words & main_stems(task))
-
-
-def main_stems(task: str) -> set[str]:
-    """Return the stems of a task's verb and object."""
-    first, *rest = _PREPOSITION.split(task)
-    # The object of "Apply for the permit" follows its preposition.
-    return stems(first if " " in first else " ".join([first, *rest[:1]]))
-
-
-def stems(text: str) -> set[str]:
-    """Return the stems by which a report is compared with a task."""
-    # Otherwise "cost" and "costs" differ, as a final t counts as a German ending.
-    return {word.removesuffix("t") for word in keywords(text)}
-
-
-def overlaps(first: set[str], second: set[str]) -> bool:
-    """Whether most of the smaller of two sets of stems is in the other."""
-    return len(first & second) * 2 > min(len(first), len(second))

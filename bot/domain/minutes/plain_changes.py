@@ -5,7 +5,6 @@ from dataclasses import replace
 from itertools import dropwhile
 
 from bot.domain.minutes.comment_cells import coming_days
-from bot.domain.minutes.completion import results_of, stems
 from bot.domain.minutes.drafts import NotesItem
 from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import ItemValues
@@ -13,10 +12,12 @@ from bot.domain.minutes.notes.phrases import any_of
 from bot.domain.minutes.notes.prose import split_statements
 from bot.domain.minutes.notes.signals import DAY, EXTENSION, HANDOVER
 from bot.domain.minutes.notes.vocabulary import HEDGE, mentions
+from bot.domain.minutes.task_results import results_of
+from bot.domain.minutes.task_words import stems
 
 _MOVES = r"(?:mov|push|postpon|extend|prolong|slip|shift)\w*"
 # "Until" alone is not enough: "Anna is on leave until 3 May".
-_BEFORE_DEADLINE = any_of(rf"""by, due, now, becomes, deadline,
+_BEFORE_DEADLINE = any_of(rf"""by, due, now, becomes, deadline, not yet,
     (?:new|revised) (?:date|term|time),
     (?:{_MOVES}|held over)(?: \w+){{0,3}} (?:to|until|till|on),
     (?:needs?|has|(?:give|gave) \w+(?: time)?) (?:until|till),

@@ -2,16 +2,16 @@
 
 import re
 
-from bot.domain.minutes.completion import stems
 from bot.domain.minutes.drafts import NotesItem
 from bot.domain.minutes.notes import signals
 from bot.domain.minutes.notes.people import starts_with_verb
 from bot.domain.minutes.notes.prose import gives_work
 from bot.domain.minutes.notes.vocabulary import mentions
+from bot.domain.minutes.task_words import stems
 
 _FINITE_VERB = rf"(?:{signals.PAST}|is|are|was|were|ha(?:s|ve|d))"
 _STATEMENT = re.compile(
-    rf"(?i)(?:^(?:\w+ ){{0,2}}| [-\u2013] ){_FINITE_VERB}\b| (?:is|was) |[.:] \w"
+    rf"(?i)(?:^(?:\w+ ){{0,3}}| [-\u2013] ){_FINITE_VERB}\b| (?:is|was) |[.:] \w"
 )
 # The first word may be a noun: "List of courses: ...", "Call for papers was sent".
 _HAS_SUBJECT = re.compile(r"\w+ (?:for|of) \w+(?: is| was|:) ")

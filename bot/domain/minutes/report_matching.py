@@ -4,11 +4,11 @@ import re
 from collections.abc import Iterator, Sequence
 from itertools import takewhile
 
-from bot.domain.minutes.completion import main_stems, overlaps, stems
 from bot.domain.minutes.drafts import NotesItem
 from bot.domain.minutes.notes.vocabulary import mentions
 from bot.domain.minutes.report_items import verb_of
 from bot.domain.minutes.report_passages import Passage, Sentence
+from bot.domain.minutes.task_words import main_stems, overlaps, stems
 
 # Points of evidence. Any other word, the owner and a place in a review give one each.
 _MAIN_WORD = 2

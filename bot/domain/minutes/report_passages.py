@@ -8,12 +8,7 @@ from functools import partial
 from itertools import islice, takewhile
 
 from bot.domain.minutes.citations import Citation, cites_number, find_citation
-from bot.domain.minutes.completion import (
-    is_unfinished,
-    overlaps,
-    states_progress,
-    stems,
-)
+from bot.domain.minutes.completion import is_unfinished, states_progress
 from bot.domain.minutes.drafts import NotesItem
 from bot.domain.minutes.notes import signals
 from bot.domain.minutes.notes.prose import NEXT_DATE, split_statements
@@ -21,6 +16,7 @@ from bot.domain.minutes.notes.round_table import split_after_result
 from bot.domain.minutes.notes.vocabulary import mentions
 from bot.domain.minutes.report_items import has_continuation, is_report, sets_task
 from bot.domain.minutes.status_lists import report_lines
+from bot.domain.minutes.task_words import overlaps, stems
 
 _DELAYED = r"(?:not|\w+n.t) .* (?:will|(?:expects|hopes) to) (?:\w+ ){1,2}(?:it|them)"
 _ALTERS = f"{signals.CHANGE}|{signals.CALLED_OFF}|{_DELAYED}"

@@ -12,7 +12,6 @@ from bot.domain.minutes.completion import (
     is_unfinished,
     only_looks_ahead,
     progress_of,
-    stems,
 )
 from bot.domain.minutes.drafts import NotesItem
 from bot.domain.minutes.notes import signals
@@ -22,13 +21,22 @@ from bot.domain.minutes.notes.vocabulary import mentions
 from bot.domain.minutes.report_items import continues_task, verb_of
 from bot.domain.minutes.report_matching import assign, evidence_for
 from bot.domain.minutes.report_passages import Passage, Sentence, read_passages
+from bot.domain.minutes.task_words import stems
 
 _APPROVED = "approved|adopted|accepted|confirmed|agreed|ok"
 _WHICH_MINUTES = re.compile(rf"(?i)\b(?:M-\d+|{'|'.join(month_abbr[1:])})")
-_ALL_DONE = (
-    r"^(?:[\w ]+: )?all (?:the )?(?:open |other |old |previous )?(?:action|task)s?"
-    r"(?: points| items)?(?: (?:from|of) (?:the )?last \w+)?"
-    r"(?: are| were| have been)? (?:done|completed|finished)(?=\W*$)"
+_ACTIONS = (
+    r"(?:two |three |open |other |old |previous )?(?:action|task)s?(?: points| items)?"
+    r"(?: (?:from|of) (?:the )?last \w+)?"
+)
+_DONE = "(?:done|completed|finished)"
+# The group that matches is the owner, if the summary is about only one member.
+_ALL_DONE = re.compile(
+    r"(?i)(?:[\w ]+: )?"
+    r"(?:(?:all (?:the )?|(?:all |both )?(?:of )?(?:(my)|(\w+)['\u2019]s) )"
+    rf"{_ACTIONS}(?: are| were| have been)?(?: all| both)? {_DONE}"
+    rf"|(\w+) (?:ha(?:s|ve) )?{_DONE} (?:all|both) (?:of )?"
+    rf"(?:his|her|my) {_ACTIONS})\W*"
 )
 # With one of these, a sentence may add a reservation to the one before it.
 _QUALIFIES = "it|them|this|rest|but|however|only|except"
@@ -107,12 +115,10 @@ def find_reports(
             else report
         )
     reported = [action for action, _ in found]
-    for summary in islice(filter(_finishes_all, passages), 1):
-        yield from (
-            Report(action=action, text=summary[0].text, progress=Progress.PROBABLY_DONE)
-            for action in actions
-            if action not in reported
-        )
+    summaries = [each[0].text for each in passages if _finishes_all(each)]
+    for action in (each for each in actions if each not in reported):
+        for summary in islice((s for s in summaries if _covers(s, action, key_of)), 1):
+            yield Report(action=action, text=summary, progress=Progress.PROBABLY_DONE)
 
 
 def _report(
@@ -153,9 +159,16 @@ def _report(
 
 def _finishes_all(passage: Passage) -> bool:
     """Whether a passage is like "All actions from last time are done"."""
-    return mentions(_ALL_DONE, passage[0].text) and not any(
+    return bool(_ALL_DONE.fullmatch(passage[0].text)) and not any(
         is_unfinished(each.text) for each in passage
     )
+
+
+def _covers(summary: str, action: NotesItem, key_of: Callable[[str], str]) -> bool:
+    """Whether a summary is about everyone's actions, or those of this one's owner."""
+    match = _ALL_DONE.fullmatch(summary)
+    names = [name for name in match.groups() if name] if match else []
+    return all(action.outcome.owners == (key_of(name),) for name in names)
 
 
 def _without_speaker(

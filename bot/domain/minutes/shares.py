@@ -4,12 +4,13 @@ import re
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 
-from bot.domain.minutes.completion import Progress, is_unfinished, results_of
+from bot.domain.minutes.completion import Progress, is_unfinished
 from bot.domain.minutes.corrections import action_values
 from bot.domain.minutes.history import History
 from bot.domain.minutes.notes import signals
 from bot.domain.minutes.notes.vocabulary import mentions
 from bot.domain.minutes.reports import Report
+from bot.domain.minutes.task_results import results_of
 
 _NAME = r"(?:[A-ZÀ-Þ][\w-]*(?: [A-ZÀ-Þ][\w-]*){0,3}|me\b)"
 _AND = r",? and |, | & "

@@ -6,12 +6,7 @@ from dataclasses import replace
 from itertools import chain, filterfalse, pairwise, takewhile
 
 from bot.domain.minutes.citations import cites_number, find_citation, has_other_subject
-from bot.domain.minutes.completion import (
-    is_unfinished,
-    overlaps,
-    states_progress,
-    stems,
-)
+from bot.domain.minutes.completion import is_unfinished, states_progress
 from bot.domain.minutes.notes import signals, tables, vocabulary
 from bot.domain.minutes.notes.actions import CARRIED_MARK
 from bot.domain.minutes.notes.lines import NotesLine, read_row
@@ -20,6 +15,7 @@ from bot.domain.minutes.notes.prose import MAX_PARAGRAPH, split_statements
 from bot.domain.minutes.notes.sections import section_of
 from bot.domain.minutes.notes.statuses import STATE
 from bot.domain.minutes.notes.vocabulary import mentions
+from bot.domain.minutes.task_words import overlaps, stems
 
 _STATUS = (
     rf"(?!new)(?:still |already )?(?:{STATE}|{signals.CALLED_OFF}|late|delayed)"

@@ -234,7 +234,7 @@ def accepted(group, text):
 
 @pytest.mark.essential
 def test_report_in_other_words_closes_an_action_only_once_accepted(group):
-    text = "Anna has paid for the Zoom licence.\n\nThe registration page was scrapped."
+    text = "Anna has paid for the Zoom licence.\n\nWe killed the registration page."
     draft = group.preview(2, text).draft
     assert not any(item.selected for item in (*draft.items, *draft.to_review))
 
@@ -244,7 +244,7 @@ def test_report_in_other_words_closes_an_action_only_once_accepted(group):
 
 
 def test_action_that_is_ticked_as_done_is_not_offered_for_cancelling(group):
-    draft = group.preview(2, "The registration page was scrapped.").draft
+    draft = group.preview(2, "We killed the registration page.").draft
     (at,) = (at for at, item in draft.unmentioned.items() if item.numbers == (4,))
 
     assert draft.overlooked
@@ -810,7 +810,12 @@ def test_plain_tasks_and_decisions_start_ticked(group, head):
         "We took the decision to start with cardiology.": True,
         "Piet procures a banner.": False,
         "In case it rains, Piet orders a tent.": False,
-        "From now on, we meet online.": False,
+        "From now on, we meet online.": True,
+        "Few came, so we agreed to move to a lunchtime slot.": True,
+        "We went back and forth and settled on a webinar.": True,
+        "We have therefore chosen the green logo.": True,
+        "Two stands were free, we're going with the corner one.": True,
+        "We use the green logo.": False,
     }
     for line, is_ticked in cases.items():
         items = group.preview(2, f"{head}\n\n{line}").draft.items

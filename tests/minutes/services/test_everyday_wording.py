@@ -2,6 +2,7 @@
 
 import pytest
 
+from bot.services.actions import commands as actions
 from bot.services.minutes.notes import answers
 
 from support.meetings.monthly_minutes import after_first_minutes
@@ -312,3 +313,90 @@ def test_date_in_a_paragraph_that_goes_on_to_other_things(group):
     )
 
     assert str(draft_of(group, text).stated_on) == "2027-02-12"
+
+
+def test_earlier_decision_is_not_ticked(group):
+    draft = draft_of(group, "Last year few came, so we decided to meet online.")
+
+    assert not any(item.selected for item in draft.items)
+
+
+def test_bare_agreement_gets_its_agenda_item(group):
+    text = "1. Site visit\nPiet proposed two dates. Agreed on 17 June.\n\n2. AOB\nNone"
+
+    (item,) = draft_of(group, text).items
+
+    assert (item.selected, item.text) == (True, "Site visit: Agreed on 17 June")
+
+
+def test_bare_agreement_further_down_gets_the_sentence_before_it(group):
+    text = "1. Fees\nNo news.\nOne more thing.\nPiet had two dates. Agreed on 17 June."
+
+    (item,) = draft_of(group, f"{text}\n\n2. AOB\nNone").items
+
+    assert item.text == "Piet had two dates. Agreed on 17 June"
+
+
+def test_sorry_heads_a_list_of_apologies(group):
+    attendance = draft_of(group, "there: anna\nsorry: piet\nWe talked.").attendance
+
+    assert (attendance.present, attendance.apologies) == (("ee",), ("pt",))
+
+
+def test_date_after_not_yet_is_the_new_deadline(group):
+    (item,) = draft_of(group, f"{SPEAKER}not yet, 30 April").items
+
+    assert (item.is_asked, str(item.due)) == (False, "2027-04-30")
+
+
+def test_summary_of_a_members_work_suggests_only_their_actions(group):
+    cases = {
+        "Piet's actions are both done.": [(1,), (4,)],
+        "Anna has done all her actions.": [(2,), (3,), (5,)],
+        "Quentin's actions are both done.": [],
+        "Piet's actions are not done.": [],
+    }
+    for text, numbers in cases.items():
+        suggested = draft_of(group, text).overlooked.values()
+        assert sorted(item.numbers for item in suggested) == numbers, text
+
+
+def test_report_that_begins_with_all_is_no_task_for_everyone(group):
+    group.save(2, "Action: Piet to get three quotes for printing")
+
+    draft = group.preview(3, "Actions from last time\n- All three quotes are in").draft
+
+    assert not draft.items
+    assert [item.numbers for item in draft.to_review if item.selected] == [(8,)]
+
+
+@pytest.mark.parametrize("saved", ["is done", "is no longer needed"])
+@pytest.mark.parametrize(
+    ("corrected", "due"),
+    [("is not done yet", "2027-02-01"), ("is postponed to 5 March", "2027-03-05")],
+)
+def test_corrected_report_reopens_its_action(group, saved, corrected, due):
+    group.save(2, f"Present: Anna\n\nThe one-pager {saved}.")
+    assert group.statuses()[1] != "open"
+
+    for ending in ("", "\n\nIt rained."):
+        group.save(2, f"Present: Anna\n\nThe one-pager {corrected}.{ending}")
+        action = group.actions()[1]
+        assert (action.status, str(action.due_on)) == ("open", due)
+
+
+def test_reworded_report_reopens_nothing(group):
+    group.save(2, "Present: Anna\n\nThe one-pager is done.")
+
+    group.save(2, "Present: Anna\n\nThe one-pager for the relocation desk is a hit.")
+
+    assert group.statuses()[1] == "done"
+
+
+def test_corrected_report_leaves_the_owners_own_closure(group):
+    group.do(actions.complete, number=2)
+    group.save(2, "Present: Anna\n\nThe one-pager is done.")
+
+    group.save(2, "Present: Anna\n\nThe one-pager is not done yet.")
+
+    assert group.statuses()[1] == "done"

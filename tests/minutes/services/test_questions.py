@@ -13,6 +13,7 @@ from support.databases import stored
 from support.meetings.monthly_minutes import (
     after,
     after_first_minutes,
+    owner_of,
     shown,
     table,
     write,
@@ -287,3 +288,15 @@ def test_entry_that_only_resembles_a_row_is_asked_about(group):
     text = f"{group.template(2)}\n\n{row}\n\nAction: {entry}"
 
     assert "a similar action" in group.save(2, text)
+
+
+def test_me_in_a_template_is_its_sender(group):
+    text = write(group.template(2), "A-1", 2, "me")
+    text = after(text, "Action", "I will order lunch by 3 March")
+
+    view = group.preview(2, text)
+    group.confirm(view)
+
+    assert not is_asked(view)
+    first, *_, new = group.actions()
+    assert (owner_of(first), owner_of(new)) == ("Zora Quill", "Zora Quill")

@@ -34,6 +34,7 @@ _CONJUNCTION = re.compile(r"[;,] (?:and|et|und|en|y)$")
 # "B is accepted" and "Approved (the budget)", unlike "Approved (5 for, 1 against)".
 _HAS_SUBJECT = re.compile(r"\w (?:is|are|was|were|has|have) |\([^\d()]{4}")
 _MAX_ENTRIES = 10
+_HEADING_AND_PARAGRAPH = 2
 # A council may vote twenty times in an evening, all in a form that we don't know.
 _MAX_FORMAL_GUESSES = 30
 _FORMAL = f"{vote_words.MOTION}|^{vote_words.PROPOSAL}|move[sd]|seconded|beantragt"
@@ -47,6 +48,10 @@ _UNSETTLED = f"{vote_words.VOTE_PUT_OFF}|{vote_words.NO_MAJORITY}"
 _DECLARED = f"{vote_words.PASSED}|{vote_words.ALL_IN_FAVOUR}"
 _OWN_WORDS = r"^(?:\w+ ){0,3}we|^also agreed"
 _AMOUNT = re.compile(r"(?:[£$€] ?[\d,.]*\d|\d[.,]\d\d|\d ?€)$")
+_ONLY_VALUE = (
+    r"^(?:we )?(?:agreed|settled|decided|went|going|chose)(?: on| for| with)?"
+    r" (?:the |option )?\S+(?: \S+)?$"
+)
 _OWN_ITEM = (
     f"{vocabulary.ACTION}|{vocabulary.DECISION}|{vote_words.PROPOSAL}|will"
     f"|{vote_words.VOTE}|{vote_words.PASSED}|{vote_words.FAILED}"
@@ -62,6 +67,7 @@ class DecisionCollector:
         self._clear: list[ProposedDecision] = []
         self._guessed: list[ProposedDecision] = []
         self._agenda_item = ""
+        self._paragraphs = 0
         # What a bare "Carried" refers to: a motion, a decision or the last sentences.
         self._motion = ""
         self._amendment = ""
@@ -119,6 +125,7 @@ class DecisionCollector:
         """Set the agenda item of what follows. A motion lapses with its item."""
         if agenda_item != self._agenda_item:
             self._agenda_item = agenda_item
+            self._paragraphs = 0
             self._motion = ""
             self._amendment = ""
             self._context = []
@@ -202,6 +209,7 @@ class DecisionCollector:
     def add_prose(self, paragraph: str, *, is_review: bool) -> None:
         """Add what the sentences of a paragraph decide."""
         self._is_new_paragraph = True
+        self._paragraphs += 1
         for sentence in prose.split_statements(paragraph):
             text = sentence[:MAX_ITEM_LENGTH]
             is_question = text.endswith("?") and not motions.is_motion(text)
@@ -456,7 +464,7 @@ class DecisionCollector:
         is_informal = self._assembly.may_be_casual and not is_review
         if is_informal and prose.is_clear_decision(sentence):
             if len(self._clear) < MAX_ITEMS:
-                text = as_sentence(sentence)
+                text = self._with_topic(as_sentence(sentence))
                 decision = ProposedDecision(text=text, agenda_item=self._agenda_item)
                 self._clear.append(decision)
         elif (
@@ -465,6 +473,15 @@ class DecisionCollector:
             or (is_informal and loose.may_decide(sentence))
         ):
             self._offer(sentence)
+
+    def _with_topic(self, decision: str) -> str:
+        """Put its context before a decision such as "Agreed on 17 June"."""
+        if not mentions(_ONLY_VALUE, decision):
+            return decision
+        # Further down, the subject may have changed without a recognisable heading.
+        if self._agenda_item and self._paragraphs <= _HEADING_AND_PARAGRAPH:
+            return f"{self._agenda_item}: {decision}"
+        return _joined(*self._context[-1:], decision)
 
     def _offer(self, text: str) -> None:
         limit = _MAX_FORMAL_GUESSES if self._assembly.is_formal else MAX_GUESSES

@@ -222,11 +222,7 @@ class ItemCollector:
     def _add_commitment(self, line: NotesLine) -> bool:
         """Add "- Anna will ... by 3 March", and the commitments listed after it."""
         is_listed = line.is_bullet and self._is_commitment(line.text)
-        actions = (
-            read_tasks(self._reader.people.with_author(line.text), self._reader)
-            if is_listed
-            else []
-        )
+        actions = read_tasks(line.text, self._reader) if is_listed else []
         self._follows_commitment = bool(actions) and all(map(self._is_firm, actions))
         if self._follows_commitment:
             for action in actions:

@@ -76,7 +76,7 @@ def parse_notes(
     """
     text = normalise_spaces(text)
     if places.is_template(text):
-        return _parse_template(text, held_on, group, is_day_known=is_day_known)
+        return _parse_template(text, held_on, group, author, is_day_known=is_day_known)
     # Minutes with times before the speakers' names look much like a transcript.
     has_items = pattern(_MARKED_LINE).search(fold_aligned(text))
     if not has_items and (present := attendance_reports.participants(text)) is not None:
@@ -132,14 +132,19 @@ def sentences_of(text: str) -> list[str]:
 
 
 def _parse_template(
-    text: str, held_on: date, group: OwnerIndex | None, *, is_day_known: bool
+    text: str,
+    held_on: date,
+    group: OwnerIndex | None,
+    author: str,
+    *,
+    is_day_known: bool,
 ) -> ParsedNotes:
     lines = list(places.placed_lines(text))
     rest = "\n\n".join(line.raw for line in lines if line.place in _FREE_TEXT)
-    message = MailMessage(body=rest.replace(places.UNAPPROVED, ""))
+    message = MailMessage(body=rest.replace(places.UNAPPROVED, ""), sender=author)
     prose = _parse(message, held_on=held_on, group=group, is_day_known=is_day_known)
     day = held_on if is_day_known else prose.held_on or held_on
-    reader = ActionReader(day, NameRecogniser(text, prose.present, group, ""))
+    reader = ActionReader(day, NameRecogniser(text, prose.present, group, author))
     notes = FilledInReader(reader, group).read(lines, prose)
     # The title, "Minutes of M-4", and the table of approvals mention nothing.
     written = (line.text for line in lines if line.place in _STATEMENTS)

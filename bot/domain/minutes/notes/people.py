@@ -88,6 +88,10 @@ class NameRecogniser:
         is_task = not first_person["present"] or starts_with_verb(task)
         return f"{self.author} will {task}" if is_task else text
 
+    def with_own_name(self, owners: str) -> str:
+        """Replace "me" in a list of owners by the author's name, if that is known."""
+        return _MYSELF.sub(lambda _: self.author, owners) if self.author else owners
+
     def without_me(self, task: str) -> str:
         """Replace the "me" of "send me the list" by the author's name, if known."""
         me = _ME.search(mask_quotations(task))
@@ -139,9 +143,7 @@ class NameRecogniser:
 
         ``is_certain`` means that a label or column identifies the text as owners.
         """
-        text = text.strip(EDGES + ".[]")
-        if self.author:
-            text = _MYSELF.sub(lambda _: self.author, text)
+        text = self.with_own_name(text.strip(EDGES + ".[]"))
         if len(text) > MAX_NAME or pattern(vocabulary.NOTHING).fullmatch(
             fold_aligned(text)
         ):

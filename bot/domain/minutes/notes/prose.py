@@ -22,14 +22,20 @@ _TENTATIVE = frozenset({"can", "could", "would"})
 # Recaps put a topic first, and minutes an introduction such as "After discussion,".
 _OPENING = (
     r"(?:[^:.]{1,80}: )?"
-    r"(?:(?:after|following|finally|ultimately|in the end)[^,]{0,60}?,? )?"
+    r"(?:(?:after|following|finally|ultimately|in the end)[^,]{0,60}?,? "
+    r"|(?P<reason>(?:.{1,200}?,? (?:so|and)|.{1,200}?,|so|together) )(?=we\b))?"
+)
+_MEANWHILE = (
+    r"(?:['\u2019]ve| has| have| also| then| unanimously| ultimately| therefore| all"
+    r"| finally| in the end| now)*"
 )
 _GROUP_DECIDES = (
-    rf"{_OPENING}(?P<subject>{vocabulary.GROUP})(?: \w+ed .{{1,300}}? and)?"
-    r"(?: has| have| also| then| unanimously| ultimately| therefore| all)* "
+    rf"{_OPENING}(?P<subject>{vocabulary.GROUP})"
+    rf"(?: (?:\w+ed|went) .{{1,300}}? and)?{_MEANWHILE} "
     r"(?:(?P<firm>(?:decided|resolved|voted|took the decision)"
-    r" (?:to|not|that|on|against)"
-    r"|approved|adopted|settled on|chose)"
+    r" (?:to|not|that|on|against|for)"
+    r"|approved|adopted|(?:settled|landed) on|chosen?|opted|picked(?! up)"
+    r"|went (?:for|with)(?! \w+ to ))"
     r"|agree[ds]? (?:(?P<to>to|not to)|that|on)|(?<=we )agreed) (?P<rest>.+)"
 )
 _IMPERSONAL = (
@@ -39,9 +45,10 @@ _IMPERSONAL = (
     r"(?: \S+){0,6}"
     r" (?:was|were) (?:\w+ and )?(?:approved|adopted|authorised)(?! by| at| in| last)"
     rf"|(?:suggested|proposed) .{{1,200}}? and {vocabulary.GROUP} agreed(?=\.?$)"
-    r"|(?:^|so )we(?:'ll| will)? go (?:for|with)"
+    r"|(?:^|so |, )we(?:(?:'ll| will)? go|(?:'re| are) going) (?:for|with)"
+    r"|^(?:going|went) with|^from now on(?=,? (?:we|the|all|our|meetings)\b)"
     r"|^also agreed(?= that| to)"
-    rf"|^(?:so )?(?:agreed|decided)(?= (?:that|we) (?!.*\b{vocabulary.OPINION}\b))"
+    rf"|^(?:so )?(?:agreed|decided)(?= (?:that|we|on) (?!.*\b{vocabulary.OPINION}\b))"
     r"|(?<=\w - )(?:approved|agreed)(?=\.?$)"
     rf"|^(?!.*\b{vocabulary.OPINION}\b).+, (?:all )?agreed(?=\.?$))\b"
 )
@@ -169,7 +176,7 @@ def is_clear_decision(sentence: str) -> bool:
         is_opinion = pattern(_AGREED_OPINION).match(text, match.end())
         return not is_opinion and motions.is_about_this_meeting(text[: match.start()])
     match = pattern(_GROUP_DECIDES).match(text)
-    if match is None:
+    if match is None or not motions.is_about_this_meeting(match["reason"] or ""):
         return False
     return bool(match["firm"]) or _is_binding_agreement(match)
 

@@ -91,7 +91,7 @@ PRESENT = _any("""attendees?, attendance, attending, attended, in attendance, ro
     invitee?s?, gaste?, gasten, invitados, visitors, presentie(?:lijst)?, sederunt,
     anwesenheitsliste, assistai?ent, assistent, assistants""")
 ABSENT = _any("""absentees, app?ologies, regrets, excused, not present, not attending,
-    not t?here(?= ?:|$),
+    not t?here(?= ?:|$), ^sorry(?= ?:|$),
     not in attendance, (?:could not|did not|cannot|unable to) attend, absente?s?,
     excusee?s?, abwesende?, nicht anwesend, entschuldigt, afwezig(?:en)?, afgemeld,
     verontschuldigd, verhinderd, ausentes, ausencias, excusad[oa]s, disculpas,
@@ -116,7 +116,7 @@ COULD_NOT_COME = r"(?:(?:could|can) ?n.?.t|can.t) (?:attend|join|come|make it)"
 # Someone who is only listed as away has sent no apologies.
 EXCUSED = r"(?<!without )(?<!no )(?<!no[nt] )(?<!nicht )" + _any(rf"""app?olog\w+,
     regrets, excus\w+, entschuldigte?, met \w+, m\.?k, afgemeld, justificad\w+,
-    verontschuldigd, verhinderd, afmeldingen, disculpas, apols,
+    verontschuldigd, verhinderd, afmeldingen, disculpas, apols, sorry,
     {COULD_NOT_COME}, unable to (?:attend|join|come|make it)""")
 ATTENDANCE_FILLERS = _any("""list, view, of, the, meeting, members?, board, committee,
     voting, non-voting, others?, also, staff, directors, people, were, for, absence,
@@ -376,7 +376,8 @@ VERBS = _set("""accept add address adjust agree align allow analyse analyze anno
     revisit rewrite run schedule see send set share show sign speak start submit suggest
     summarise summarize subscribe support switch sync take talk tell test think track
     transfer try invoice order pay print phone translate buy cancel proofread shorten
-    simplify rework recruit reserve evaluate
+    simplify rework recruit reserve hire rent obtain negotiate install adapt refresh
+    devise select choose calculate renew reimburse nominate sort
     update upgrade upload use verify volunteer vote wait work write""")
 # Capitalised words that start sentences but are not names.
 NOT_NAMES = VERBS | _set("""a an the this that these those there it its we i you they he

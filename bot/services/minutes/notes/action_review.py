@@ -13,7 +13,7 @@ from bot.domain.minutes import outcomes, questions
 from bot.domain.minutes.candidates import Candidate, candidates_of
 from bot.domain.minutes.citations import after_title
 from bot.domain.minutes.comment_cells import with_hints
-from bot.domain.minutes.completion import Progress
+from bot.domain.minutes.completion import Progress, is_unfinished
 from bot.domain.minutes.corrections import action_values
 from bot.domain.minutes.drafts import NotesDraft, NotesItem
 from bot.domain.minutes.history import History
@@ -117,7 +117,11 @@ def with_new_reports(
         for part in split_by_cluster(report, history, key_of)
         if unstated.issuperset(part.action.numbers)
     ]
-    changes = (*_changes(work, draft, new, key_of), *_cancellations(work, draft, new))
+    changes = (
+        *_changes(work, draft, new, key_of),
+        *_cancellations(work, draft, new),
+        *_reopenings(work, draft, fresh, history, key_of),
+    )
     changed = {item.numbers for item in changes}
     kept = (_unless_reported(item, fresh, changed) for item in draft.items)
     return replace(
@@ -125,6 +129,32 @@ def with_new_reports(
         items=(*changes, *filter(None, kept)),
         to_review=tuple(map(_as_reported, new[:_MAX_TO_REVIEW])),
     )
+
+
+def _reopenings(
+    work: UserUnitOfWork,
+    draft: NotesDraft,
+    reports: Sequence[Report],
+    history: History,
+    key_of: Callable[[str], str],
+) -> list[NotesItem]:
+    """Reopen what these minutes have closed, if its report now says otherwise."""
+    closed = {each.action for each in history.own if each.closes}
+    closed -= _stated_numbers(draft)
+    corrected = [
+        each
+        for each in reports
+        if closed.issuperset(each.action.numbers)
+        if each.progress is Progress.OPEN and is_unfinished(each.text)
+    ]
+    changes = _changes(work, draft, corrected, key_of)
+    changed = {item.numbers for item in changes}
+    rows = [
+        replace(each.action, report=each.text, is_done=False, selected=True)
+        for each in corrected
+        if each.action.numbers not in changed
+    ]
+    return [*changes, *_described(work, draft, rows)[0].items] if rows else changes
 
 
 def _as_before(

@@ -40,7 +40,7 @@ def split_absences(text: str) -> tuple[str, list[Attendee]]:
     absent: list[Attendee] = []
 
     def remove(match: re.Match[str]) -> str:
-        is_excused = mentions(f"{vocabulary.EXCUSED}|sorry", match[0])
+        is_excused = mentions(vocabulary.EXCUSED, match[0])
         people = parse_list(match[1])
         absent.extend(Attendee(each.name, is_excused=is_excused) for each in people)
         return "" if people else match[0]

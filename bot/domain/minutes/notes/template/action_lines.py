@@ -38,6 +38,7 @@ _MAX_TASKS = 12
 
 def read_tasks(line: str, reader: ActionReader) -> list[ProposedAction]:
     """Return a line's actions. An unreadable deadline is kept as ``due_text``."""
+    line = reader.people.with_author(line)
     for source, usual in _SYNONYMS.items():
         line = re.sub(source, usual, line)
     actions = (each for part in _tasks(line, reader) for each in reader.read_all(part))

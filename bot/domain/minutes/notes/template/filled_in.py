@@ -257,7 +257,7 @@ class FilledInReader:
         action = ProposedAction(
             excluded=excluded,
             text=text,
-            owners=(who,) if who else (),
+            owners=(self._reader.people.with_own_name(who),) if who else (),
             due=self._reader.due(due),
             due_text=due,
             row=format_numbers(numbers) if numbers and not rest else number,

@@ -1,0 +1,163 @@
+"""Recognise a report that a task's own object has been delivered, or given up."""
+
+import re
+from calendar import month_abbr
+from collections.abc import Iterator, Sequence
+
+from bot.domain.minutes.notes import vocabulary
+from bot.domain.minutes.notes.phrases import any_of, set_of
+from bot.domain.minutes.notes.vocabulary import mentions
+from bot.domain.minutes.task_words import (
+    PREPOSITION,
+    last_step,
+    main_stems,
+    names_task,
+    stems,
+)
+
+_IS = r"(?:(?<=is )|(?<=are )|(?<=now )|(?<=all ))"
+_DONE = "done|did|fulfilled|sorted"
+_FINISHED = "completed?|finished|finali[sz]ed|wrapped up"
+_RECEIVED = any_of(rf"""rec(?:ei|ie)ved, arrived, c[ao]me in, delivered, handed in,
+    {_IS}in(?! (?!now|and)\w)""")
+_PUBLISHED = any_of(f"published, live, online, uploaded, posted, {_IS}up(?! to| for)")
+_SENT = any_of(rf"""sent, circulated, distributed, shared, submitted, e?mailed,
+    (?:went|gone) (?:out|round|around|off|in), {_IS}out(?! of| for)""")
+# By a task's verb, what else shows that it is done. A finished text is not yet sent.
+_RESULTS = {
+    "write draft prepare make create set build design compile produce draw put": (
+        f"{_FINISHED}|ready|written|{_PUBLISHED}|{_SENT}|{_RECEIVED}"
+    ),
+    "send circulate distribute share submit forward email provide deliver": (
+        f"{_SENT}|{_RECEIVED}"
+    ),
+    "publish upload post launch": f"{_PUBLISHED}|launched|{_IS}out",
+    "get collect gather obtain request": f"{_FINISHED}|got|collected|{_RECEIVED}",
+    "book reserve secure fix schedule arrange confirm find": (
+        f"{_FINISHED}|booked|reserved|secured|confirmed|fixed"
+    ),
+    "hold run host organise organize": f"{_FINISHED}|held|ran|(?:took|taken) place",
+    "talk speak meet contact call approach": "talked|spoken?|met|contacted|called",
+}
+_GIVEN_UP = any_of("""dropped, drop, scrapp?(?:ed)?, abandoned, shelved, binned,
+    (?:no longer|not) (?:needed|required|relevant|necessary)(?: any ?more)?""")
+# A meeting or a booking that is cancelled has to be arranged again.
+_ARRANGES = "meet visit call hold run host organise organize book reserve arrange find"
+_PARTICLE = r"(?: (?:out|a?round|in(?= the | his | her | our |\W*$)|up|off))?"
+_AUXILIARIES = re.compile(
+    r"(?i)\b(?:is|are|was|were|ha(?:s|ve|d)|been|went|ve|both|now|already|finally|also"
+    r"|too|as well|just|since|meanwhile|today|yesterday|at last|obviously|work on"
+    r"|a?round|(?:last|this) (?:week|month|\w+day))\b"
+)
+_DAY = re.compile(
+    rf"(?i)\b(?:on |since )?(?:\d\d?(?:st|nd|rd|th)? (?:{'|'.join(month_abbr[1:])})\w*"
+    r"|\d\d?[./] ?\d\d?\.?|(?:mon|tues|wednes|thurs|fri)day)"
+)
+_BREAK = re.compile(
+    r"[,;:.!()]| [-\u2013>]+ | and (?=\w+ \w|\w+ed\b)| so | which | because "
+    r"| (?:says|said|told|reported|confirmed|informed|me|us) that "
+)
+_FINISHED_AFTER_LABEL = re.compile(rf"(?i)(?::| -) (?:{_FINISHED})")
+_NAME = re.compile(r"[A-ZÀ-Þ]\w*(?: +[A-ZÀ-Þ]\w*)?")
+_PRONOUNS = re.compile(
+    r"(?i)\b(?:I|we|s?he|they|it|them|this|that|my|all(?: \d+(?= *$))?|and|the)\b"
+)
+# One shared word may be chance, as in "Budget: the chapter is finished".
+_CLEAR_MATCH = 2
+_TOPIC = re.compile(r" (?:for|of|about|on) (?!the (?:web)?site|the drive)(.+)")
+
+
+def results_of(task: str) -> str:
+    """Return a pattern for the words that say that a task is finished."""
+    verb = _verb_of(task)
+    others = (words for verbs, words in _RESULTS.items() if verb in set_of(verbs))
+    return f"{_DONE}|{_past_of(task)}|{next(others, _FINISHED)}"
+
+
+def states_result(sentence: str, task: str) -> bool:
+    """Whether a sentence is like "The page is live" or "Anna booked the room"."""
+    said = stems(sentence)
+    names_verb = stems(_verb_of(task)) <= said
+    first_step = stems(task.partition(" ")[0]) - stems(last_step(task))
+    if first_step & said and not (names_verb or mentions(_past_of(task), sentence)):
+        return False
+    words = results_of(task)
+    if names_verb or _FINISHED_AFTER_LABEL.search(sentence):
+        words += f"|{_FINISHED}"
+    return any(names_task(each, task) for each in _objects(words, sentence, task))
+
+
+def states_drop(sentence: str, task: str) -> bool:
+    """Whether a sentence is like "The list is not needed" or "Flyer: scrapped"."""
+    is_arranged = _verb_of(task) in set_of(_ARRANGES)
+    cancelled = "cancel" if is_arranged else "cancel(?:l?ed)?"
+    objects = _objects(f"{_GIVEN_UP}|{cancelled}", sentence, task)
+    # A reason that names the task lets the rest use any one of its words.
+    is_named = bool(stems(sentence) & main_stems(task))
+    return is_named and any(stems(each) <= stems(task) for each in objects)
+
+
+def _verb_of(task: str) -> str:
+    return last_step(task).partition(" ")[0].lower()
+
+
+def _past_of(task: str) -> str:
+    """Return a pattern for the past tense of a task's last verb."""
+    verb = _verb_of(task)
+    if verb.endswith("read"):
+        return re.escape(verb)
+    irregular = [past for past, base in vocabulary.IRREGULAR.items() if base == verb]
+    regular = rf"{re.escape(re.sub('[ey]$', '', verb))}\w?ed"
+    return "|".join((regular, *irregular))
+
+
+def _objects(words: str, sentence: str, task: str) -> Iterator[str]:
+    """Yield what any of these words is said of, unless it belongs to another topic."""
+    label, has_label, _ = sentence.partition(": ")
+    is_vague = len(stems(sentence) & stems(task)) < _CLEAR_MATCH
+    if has_label and is_vague and stems(label).isdisjoint(stems(task)):
+        return
+    verbs = vocabulary.pattern(rf"(?i)\b(?:{words})\b{_PARTICLE}")
+    clauses = _BREAK.split(_DAY.sub("", sentence))
+    for at, clause in enumerate(clauses):
+        for verb in verbs.finditer(clause):
+            for phrase in _phrases_around(verb, clauses[:at], task):
+                if _head(phrase, task) and not _has_other_topic(phrase, task):
+                    yield _head(phrase, task)
+
+
+def _phrases_around(
+    verb: re.Match[str], earlier: Sequence[str], task: str
+) -> Iterator[str]:
+    """Yield a verb's object, or else its subject, or else what comes before them."""
+    before = _AUXILIARIES.sub("", verb.string[: verb.start()])
+    after = _AUXILIARIES.sub("", verb.string[verb.end() :])
+    if re.search(r"(?i)\b(?:the|an?) $", before):  # "the updated list"
+        return
+    if _head(before, task):
+        if not _head(after, task):
+            yield before
+    elif _head(after, task):
+        yield after
+    else:
+        if re.match(r" (?:to|with) ", after):  # "Jo spoke to the bank"
+            yield after.strip().partition(" ")[2]
+        named = [each for each in earlier if _head(each, task)]
+        yield from named[-1:]
+        if mentions("it|them|this|done", verb.string):
+            yield from named[:1]
+
+
+def _head(phrase: str, task: str) -> str:
+    """Return a phrase up to its first preposition; nothing for a person or pronoun."""
+    head = re.split(f"{PREPOSITION.pattern}| by ", f" {phrase} ")[0]
+    words = _PRONOUNS.sub("", head).strip()
+    is_name = _NAME.fullmatch(words) and words.lower() not in vocabulary.NOT_NAMES
+    is_person = is_name and stems(words).isdisjoint(stems(task))
+    return "" if is_person or not stems(words) else words
+
+
+def _has_other_topic(phrase: str, task: str) -> bool:
+    """Whether a phrase is "the room for the dinner", and the task's is for a talk."""
+    topic = _TOPIC.search(f" {phrase}")
+    return bool(topic and _TOPIC.search(task) and not stems(topic[1]) & stems(task))
