@@ -245,6 +245,7 @@ _COMMANDS = (
         "/action reminders",
         handler=digests_handlers.reminders_command,
         takes=Takes.NOTHING,
+        wordings=[Wording("digest, weekly digest", say.END)],
         use_case=settings.set_digest,
         help="pause your reminders, or turn your weekly digest off or on",
     ),

@@ -46,6 +46,46 @@ _ABOUT_A_RULE = re.compile(
     r"\b(?:allowed|permitted|entitled|obliged|mandatory|must|limit|rule)\b",
     re.IGNORECASE,
 )
+# A decision by its number, or by the words before or after "decision".
+_DECISION = (
+    r"(?:(?:decision )?D-\d+(?:(?:,| and) D-\d+)*"
+    r"|(?:the|our|that|this) (?P<before>(?:[\w-]+ ){,3}?)decision"
+    r"(?: (?:about|on|regarding|concerning|of|to|that) (?P<after>[^,.:;?!]+?))?)"
+)
+_DECISION_CORRECTIONS = (
+    re.compile(
+        r"(?i)(?:(?:sorry|please|(?:can|could) (?:you|we|I)|how (?:do|can) I"
+        r"|(?:I|we)(?: want| need| would like|.d like) to),? )*"
+        r"(?:change|correct|fix|edit|reword|amend|update|delete|remove|withdraw|cancel)"
+        rf" {_DECISION}(?:$|[,.:;?!]| (?:to|please|(?:from|in) the minutes)\b)"
+    ),
+    re.compile(
+        rf"(?i)(?:(?:sorry|I think),? )?{_DECISION} (?:should (?:be|say|read)"
+        r"|has an? (?:mistake|typo|error)|(?:is|was) (?:wrong|incorrect|a mistake"
+        r"|\w+ by mistake)|(?:is|was) ?n.t (?:right|correct|(?:\w+ ){,2}decision))\b"
+    ),
+)
+
+
+def recognise_mistaken_decision(
+    line: str, catalogue: Catalogue, context: Context | None
+) -> Recognition | None:
+    """Show a decision to correct or remove; if it is unclear which, list them all."""
+    matches = (pattern.match(line) for pattern in _DECISION_CORRECTIONS)
+    request = next(filter(None, matches), None)
+    if request is None or "/decision" not in catalogue.commands:
+        return None
+    refs = re.findall(r"D-\d+", request[0])
+    topic = f"{request['before'] or ''}{request['after'] or ''}"
+    if topic and not refs and context and context.similar_titles:
+        titles = context.similar_titles(topic).items()
+        # A title's first word is skipped as an action's verb, but here it counts.
+        texts = {ref: f"{ref} {text}" for ref, text in titles if ref[0] == "D"}
+        refs = sharing_most_words(topic, texts)
+    name, ref = (
+        ("/decision show", refs[0]) if len(refs) == 1 else ("/decision list", "")
+    )
+    return Recognition(name, [choice_for(name, ref, catalogue, context)])
 
 
 def recognise_own_action(

@@ -12,6 +12,7 @@ from bot.intents.context import Context
 from bot.intents.invitations import recognise_member_by_email
 from bot.intents.named_records import (
     for_all_copies,
+    recognise_mistaken_decision,
     recognise_named_action,
     recognise_named_record,
     recognise_own_action,
@@ -43,6 +44,9 @@ _SALUTATION = re.compile(
 _DECISION_TO_CORRECT = re.compile(
     r"(?i)\b(?:(?:change|correct|fix|edit|reword) (D-\d+)"
     r"|(D-\d+) (?:is wrong|has a (?:mistake|typo)|should (?:say|read)))\b"
+)
+_DIGEST = re.compile(
+    r"(?i)(?:my |the )?(?:weekly )?digests?(?: (?:settings?|on|off))?\W*"
 )
 _THANKS = re.compile(r"(?i)(?<=\?) (?:many )?thank(?:s| you)(?: \w+){,2}\W*$")
 NOT_SUBMITTED = re.compile(
@@ -85,7 +89,7 @@ _LOOSE_REFERENCE = r"(?<![\w/=-])([PMADR]){}0*([1-9]\d{{0,8}})\b(?![:.]\d)"
 _SPELLED_REFERENCE = re.compile(
     r"\b(practi[cs]e|action|decision|recc?omm?[ea]ndation)"
     r" (?:number |no\.? ?|#)?(\d{1,3})"
-    r"(?=[ ?.!]*$| (?:is|done|to|please|from|for|by|because)\b)",
+    r"(?=[ ?.!]*$| (?:is|was|done|to|please|from|for|by|because)\b)",
     re.IGNORECASE,
 )
 # "show a4" means action A-4, but "please print the agenda on A4" does not.
@@ -124,9 +128,11 @@ def recognise(
     recognition = (
         _series_change(line, catalogue, context)
         or _own_cluster(line, catalogue)
+        or _digest_settings(line, catalogue)
         or _poll_as_survey(line, catalogue)
         or _ending_a_vote(line, catalogue, context)
         or _correcting_a_decision(line, catalogue, context)
+        or recognise_mistaken_decision(line, catalogue, context)
         or classify_request(line, catalogue, context)
     )
     recognition = recognise_member_by_email(line, recognition, catalogue) or recognition
@@ -203,6 +209,14 @@ def _own_cluster(line: str, catalogue: Catalogue) -> Recognition | None:
         return None
     invocation = Invocation("/sig", "members cluster")
     return Recognition(invocation.line, [Choice(invocation, "Select your cluster")])
+
+
+def _digest_settings(line: str, catalogue: Catalogue) -> Recognition | None:
+    """Recognise "digest" as a wish to see its settings."""
+    if not _DIGEST.fullmatch(line) or "/action" not in catalogue.commands:
+        return None
+    invocation = Invocation("/action", "reminders")
+    return Recognition(invocation.line, [Choice(invocation, "Show your reminders")])
 
 
 def _poll_as_survey(line: str, catalogue: Catalogue) -> Recognition | None:

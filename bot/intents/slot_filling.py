@@ -64,10 +64,13 @@ _OVERLAP = (
     r"|(?:covered|included) in|merged (?:into|with)) A-\d+"
 )
 REASON_THEN_CANCEL = re.compile(
-    r"(?i)A-\d+ (?:is|was) (?!(?:\w+ )?(?:done|finished|completed?)\b)"
-    rf"((?:{_OVERLAP}|(?!A-\d)[^,;.?])+?)(?:[.,;!]| -| so) "
+    r"(?i)A-\d+(?P<more>(?:,? ?(?:and |& |to |[-\u2013] ?)?A-\d+)+)? "
+    r"(?:is|was|are|were)(?: |(?=n.t ))(?!(?:\S+ )?(?:done|finished|completed?)\b)"
+    rf"(?P<reason>(?:{_OVERLAP}|(?!A-\d)[^,;.?])+?)(?:[.,;!]| -| so) "
     r"(?:so |(?:can|could) you |you can |please )*"
-    r"(?:cancel|delete|remove|drop|scrap) (?:it|this|that)(?:,? please)?\W*"
+    r"(?:cancel|delete|remove|drop|scrap) "
+    r"(?(more)(?:(?:(?:both|all) of )?(?:them|these|those)(?: both| all)?|both|all)"
+    r"|(?:it|this|that))(?:,? please)?\W*"
 )
 _MY_ACTIONS = re.compile(r"(?i)\bmy (?:open |overdue )?(?:action|task|to-?do)")
 _SECTIONS = {
@@ -115,7 +118,7 @@ def read_slots(intent: Intent, line: str, context: Context | None) -> tuple[str,
 def _reason_to_cancel(line: str, tagged: str) -> str:
     """Return a reason that comes first or names an action; the tagger misses those."""
     if request := REASON_THEN_CANCEL.fullmatch(line):
-        return request[1]
+        return re.sub(r"(?i)^n.t ", "not ", request["reason"])
     overlap = re.search(_OVERLAP, line)
     return overlap[0] if overlap and overlap[0] not in tagged else tagged
 

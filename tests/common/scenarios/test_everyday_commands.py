@@ -150,3 +150,8 @@ def test_words_after_practice_are_answered(slack, chair):
         run_command(slack, chair, "/practice", "waiting for review", "").text
         == expected
     )
+
+
+@pytest.mark.parametrize("command", ["/sig", "/action"])
+def test_digest_shows_the_reminder_settings(slack, chair, command):
+    run_command(slack, chair, command, "digest", "digest on Monday mornings")

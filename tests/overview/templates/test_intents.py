@@ -736,3 +736,90 @@ def test_only_an_action_that_one_manages_is_reassigned(text):
 )
 def test_decision_to_correct_is_shown(text):
     assert outcome(text) == "/decision show D-9"
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "delete D-9",
+        "Please withdraw D-9",
+        "can you remove D-9 from the minutes?",
+        "D-9 was not a decision, remove it",
+        "D-9 isn't a real decision",
+        "Decision 9 was saved by mistake",
+    ],
+)
+def test_decision_to_remove_is_shown(text):
+    assert outcome(text) == "/decision show D-9"
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("the decision about stakeholders is wrong, it should be ten fields", "D-3"),
+        ("change the decision on external guests", "D-3"),
+        ("Sorry, the stakeholder decision has a typo", "D-3"),
+        ("I'd like to correct our decision about the ten fields", "D-4"),
+        ("Can you delete the decision to move the next meeting?", "D-8"),
+        ("the decision on the fields should be 2 000 characters", "D-4"),
+        ("change the decision on the fields to stakeholders may attend", "D-4"),
+        ("change the decision on stakeholders and fields", ""),
+        ("change the decision on the spring workshop date", ""),
+        ("the decision is wrong", ""),
+        ("delete D-3 and D-4", ""),
+    ],
+)
+def test_decision_to_correct_is_found_by_its_words(text, expected):
+    command = f"/decision show {expected}" if expected else "/decision list"
+
+    assert outcome(text) == command
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "add to the agenda: change the decision on stakeholders",
+        "remind me to correct the decision on stakeholders",
+        "change the decision making chapter",
+        "Record the decision that stakeholders should be invited",
+        "remove D-3 from A-7",
+    ],
+)
+def test_other_request_about_a_decision_is_no_correction(text):
+    assert outcome(text) not in {"/decision show D-3", "/decision list"}
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        (
+            "A-18 and A-19 are not real actions, please delete them",
+            "A-18, A-19 not real actions",
+        ),
+        ("A-1, A-2 and A-5 were mistakes, remove these", "A-1, A-2, A-5 mistakes"),
+        ("A-1 to A-3 are duplicates, cancel all of them", "A-1 to A-3 duplicates"),
+        ("A-1 and A-2 aren't actions. Delete both", "A-1, A-2 not actions"),
+        ("A-1 isn't an action, delete it", "A-1 not an action"),
+    ],
+)
+def test_mistaken_actions_are_offered_for_cancelling(text, expected):
+    assert outcome(text) == f"/action cancel {expected}"
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "A-1 and A-2 are real actions, don't delete them",
+        "A-1 and A-2 are done, remove them",
+        "A-1 and A-2 are the same, delete it",
+    ],
+)
+def test_actions_that_may_have_to_stay_are_not_cancelled(text):
+    assert "cancel" not in outcome(text)
+
+
+@pytest.mark.parametrize(
+    "text", ["digest", "Digests", "digest off", "my weekly digest settings"]
+)
+def test_digest_leads_to_its_settings(text):
+    assert outcome(text) == "/action reminders"
