@@ -63,6 +63,7 @@ ENTER = "decision_enter"
 CLOSE = "decision_close"
 WITHDRAW = "decision_withdraw"
 REWORD = "decision_reword"
+REMOVE = "decision_remove"
 SUPERSEDE = "decision_supersede"
 SHOW = "decision_show"
 FEATURE = "decision"
@@ -185,6 +186,20 @@ def _buttons(view: DecisionView, allowed: Collection[Permission]) -> Iterator[Co
         if view.has_editable_minutes:
             yield button("Edit wording", REWORD, value)
         yield button("Supersede", SUPERSEDE, value)
+        is_removable = recorded.decision.is_from_notes and view.has_editable_minutes
+        if is_removable and not recorded.decision.supersedes:
+            yield _remove_button(recorded)
+
+
+def _remove_button(recorded: RecordedDecision) -> Content:
+    warning = (
+        f"{recorded.ref} will be marked as withdrawn, also in the minutes. If they "
+        "have been posted, everyone will get the corrected version."
+    )
+    title = f"Remove {recorded.ref}?"
+    confirm = Confirm(title, warning, "Remove", "Keep", is_danger=True)
+    number = recorded.decision.number
+    return button("Remove from minutes", REMOVE, number, confirm=confirm)
 
 
 def pending_row(sig: Sig, decision: Decision) -> Block:

@@ -413,7 +413,7 @@ def _save(request: Request) -> None:
     if request.action_id != preview.SAVE_TICKED and current.draft.overlooked:
         request.reply(preview.overlooked(current), instead=True)
         return
-    _save_draft(request, ref.token, ticks)
+    save_draft(request, ref.token, ticks)
 
 
 def _correct_attendance(request: Request) -> None:
@@ -427,10 +427,11 @@ def _correct_attendance(request: Request) -> None:
         held_on=meeting.starts_local.date(),
     )
     request.run(drafts.store, draft=draft)
-    _save_draft(request, draft.token, {})
+    save_draft(request, draft.token, {})
 
 
-def _save_draft(request: Request, token: str, ticks: Mapping[int, bool]) -> None:
+def save_draft(request: Request, token: str, ticks: Mapping[int, bool]) -> None:
+    """Save the caller's stored draft, and reply with the result."""
     result = request.save(
         note_commands.save,
         token=token,

@@ -210,6 +210,7 @@ def _unseen_buttons(sig_id):
         "sig_setup_move": str(sig_id),
         "home_join": "",
         "attendance_to_minutes": "1",
+        "decision_remove": "1",
         **dict.fromkeys(("notes_save_all", "notes_save_ticked"), f"{sig_id}:token:0"),
         **dict.fromkeys(("notes_move_next", "notes_cancel_next"), f"{sig_id}:token:1"),
         "notes_keep_item": f"{sig_id}:token:0",
