@@ -1,7 +1,8 @@
 """The group's actions as they stood after a meeting, for the end of its minutes."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 
 from bot.domain.actions import ALL_CLUSTERS, ActionItem, ActionStatus
 from bot.domain.actions.statements import (
@@ -23,9 +24,15 @@ _CLOSED = {ActionStatus.DONE: "Done", ActionStatus.CANCELLED: "Dropped"}
 
 
 def action_rows_of(
-    record: MinutesSource, history: History, names: Mapping[str, str]
+    record: MinutesSource,
+    history: History,
+    names: Mapping[str, str],
+    mistaken: Collection[int] = (),
 ) -> Iterator[ActionRow]:
-    """Yield what was open, set or closed at the meeting, with all copies in one row."""
+    """Yield what was open, set or closed at the meeting, with all copies in one row.
+
+    The ``mistaken`` actions count as dropped, although they were cancelled later.
+    """
     reported = {n for each in (*record.actions, *record.read_out) for n in each.numbers}
     reported.update(each.action for each in history.own if each.action)
     groups = defaultdict(list)
@@ -37,6 +44,8 @@ def action_rows_of(
         if action is None or action.reason in _VOID:
             continue
         if action.is_open or number in reported:
+            if number in mistaken:
+                action = replace(action, status=ActionStatus.CANCELLED)
             is_copy = action.owner in history.clusters and not action.co_owners
             key = (action.title, action.meeting) if is_copy else number
             groups[key].append(action)

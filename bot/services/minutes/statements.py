@@ -42,7 +42,7 @@ from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork
 from storage.actions import records as action_rows
 from storage.actions import statements as statement_rows
 from storage.common import audit
-from storage.common.conditions import After
+from storage.common.conditions import After, Before
 from storage.meetings import decisions as decision_rows
 from storage.meetings import records as meeting_rows
 from storage.minutes import records as minutes_rows
@@ -302,13 +302,55 @@ def with_action_table(work: UnitOfWork, record: MinutesSource) -> MinutesSource:
     # Only its meeting shows when an imported action was set.
     actions = {n: a for n, a in history.actions.items() if a.meeting not in later}
     names = owners.printed_names(work, history.parties)
-    rows = action_rows_of(record, replace(history, actions=actions), names)
+    mistaken = set(_saved_by_mistake(work, record, history))
+    rows = action_rows_of(record, replace(history, actions=actions), names, mistaken)
     if audit.has_departure_since(work.session, work.sig.id, meeting.starts_at):
         rows = _with_earlier_details(work, rows, history, meetings)
     planned = (each.next_meeting for each in imports_in_force(record.versions))
     next_day = next(filter(None, planned), None) or planned_after(work, meeting)
     next_day = next_day and _unless_skipped(next_day, record, meetings)
     return replace(record, action_table=tuple(rows), next_meeting=next_day)
+
+
+def _saved_by_mistake(
+    work: UnitOfWork, record: MinutesSource, history: History
+) -> Iterator[int]:
+    """Yield the meeting's new actions that were cancelled on the day of saving."""
+    zone = work.sig.zone_for(None)
+    saved_on = {
+        version.revision: version.made_at.astimezone(zone).date()
+        for version in record.versions
+        if version.made_at and not version.is_withdrawn
+    }
+    for number, action in history.actions.items():
+        if action.meeting != record.meeting.number:
+            continue
+        said = history.by_action[number]
+        change = sources_of(said).get("status")
+        if not change or change.is_minuted or change.status != ActionStatus.CANCELLED:
+            continue
+        # A correction lists the action again, so only its first version counts.
+        listed = {each.revision for each in said if history.is_own(each)}
+        first = min(listed & saved_on.keys() or saved_on.keys(), default=0)
+        is_same_day = change.at.astimezone(zone).date() == saved_on.get(first)
+        if is_same_day and not _was_approved(work, record, change.at):
+            yield number
+
+
+def _was_approved(work: UnitOfWork, record: MinutesSource, moment: datetime) -> bool:
+    """Whether the minutes were already approved at a given time."""
+    if record.approval is None:
+        return False
+    # The approval itself only has a date.
+    event_id = audit.last_event_id(
+        work.session,
+        work.sig.id,
+        ["approved"],
+        object_kind="meeting",
+        object_id=record.meeting.id,
+        at=Before(moment),
+    )
+    return bool(event_id)
 
 
 def _unless_skipped(
