@@ -75,6 +75,8 @@ def recognise_mistaken_decision(
     request = next(filter(None, matches), None)
     if request is None or "/decision" not in catalogue.commands:
         return None
+    if re.search(r"\b[PR]-\d", request[0]):  # the chair's decision on a submission
+        return None
     refs = re.findall(r"D-\d+", request[0])
     topic = f"{request['before'] or ''}{request['after'] or ''}"
     if topic and not refs and context and context.similar_titles:

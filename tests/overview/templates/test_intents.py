@@ -783,6 +783,7 @@ def test_decision_to_correct_is_found_by_its_words(text, expected):
         "change the decision making chapter",
         "Record the decision that stakeholders should be invited",
         "remove D-3 from A-7",
+        "cancel the decision of P-12",
     ],
 )
 def test_other_request_about_a_decision_is_no_correction(text):
