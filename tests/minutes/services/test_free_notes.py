@@ -1,7 +1,7 @@
-"""How much of a chair's own notes is right once Save's suggestions are accepted.
+"""How much of a chair's own notes is right, with and without Save's suggestions.
 
 The notes are fictional, model-written and model-labelled. The rules were developed
-on `tuning.jsonl`; don't read `unseen.jsonl`, or its score will mean nothing.
+on the tuning files; don't read the unseen ones, or their scores will mean nothing.
 """
 
 import json
@@ -27,7 +27,7 @@ STATUSES = {"open": "open", "done": "done", "dropped": "cancelled"}
 LIMITS = {
     "tuning": {
         "whole meeting": 76,
-        "done": 33,
+        "done": 32,
         "task": 27,
         "extra": 28,
         "decision": 23,
@@ -46,6 +46,21 @@ LIMITS = {
         "open": 1,
     },
 }
+LIMITS_AS_TICKED = {
+    "whole meeting": 44,
+    "done": 47,
+    "task": 25,
+    "new date": 22,
+    "decision": 21,
+    "dropped": 14,
+    "extra": 5,
+    "new owner": 4,
+}
+# The most single reports that are wrongly ticked, wrongly suggested and missed.
+REPORT_LIMITS = {
+    "reports_tuning": {"wrongly suggested": 10, "missed": 45},
+    "reports_unseen": {"wrongly suggested": 12, "missed": 49},
+}
 
 
 def cases_in(name):
@@ -53,21 +68,25 @@ def cases_in(name):
     return [json.loads(line) for line in lines]
 
 
-def save(group, case):
-    """Save last month's actions and then the notes, accepting every suggestion."""
-    rows = (
-        f"{number} | {each['title']} | {each['owner']} | {each['due']} | Open"
-        for number, each in enumerate(case["open"], start=1)
-    )
-    group.save(1, table(*rows))
-    accept_all(group, case["notes"])
-
-
 def accept_all(group, notes):
     view = group.preview(2, notes)
     while view.draft.overlooked:
         view = group.do(answers.accept_overlooked, token=view.draft.token)
     group.confirm(view)
+
+
+def accept_ticked(group, notes):
+    group.confirm(group.preview(2, notes))
+
+
+def save(group, case, accept=accept_all):
+    """Save last month's actions, and then the notes."""
+    rows = (
+        f"{number} | {each['title']} | {each['owner']} | {each['due']} | Open"
+        for number, each in enumerate(case["open"], start=1)
+    )
+    group.save(1, table(*rows))
+    accept(group, case["notes"])
 
 
 def old_action_results(case, actions):
@@ -91,8 +110,8 @@ def new_record_results(kind, labels, texts):
             yield "extra", False
 
 
-def results_of(group, case):
-    save(group, case)
+def results_of(group, case, accept=accept_all):
+    save(group, case, accept)
     actions = group.actions()
     titles = [action.title for action in actions[len(case["open"]) :]]
     decisions = [text for _, text in group.decisions()]
@@ -114,15 +133,28 @@ def groups_for(name, template, engines, folder):
             yield group, case
 
 
-def score(name, template, engines, folder):
-    """Return how many results of each kind are right, and how many there are."""
+def wrong_results(cases, accept):
+    """Print the score, and return how many results of each kind are wrong."""
     right = Counter()
     total = Counter()
-    for group, case in groups_for(name, template, engines, folder):
-        for kind, is_right in results_of(group, case):
+    for group, case in cases:
+        for kind, is_right in results_of(group, case, accept):
             right[kind] += is_right
             total[kind] += 1
-    return right, total
+    print({kind: f"{right[kind]} of {total[kind]}" for kind in sorted(total)})  # noqa: T201
+    return total - right
+
+
+def reading_of(group, case):
+    """Return what the preview does with a report on the group's only action."""
+    row = f"1 | {case['task']} | {case['owner']} | 1 February 2027 | Open"
+    group.save(1, table(row))
+    draft = group.preview(2, f"Present: Anna, Piet\n\n{case['report']}").draft
+    for item in (*draft.items, *draft.to_review):
+        if item.numbers and item.is_done and (item.selected or item.is_untouched):
+            how = "ticked" if item.selected else "suggested"
+            return how if item.status == STATUSES[case["status"]] else f"wrongly {how}"
+    return "left open" if case["status"] == "open" else "missed"
 
 
 def records_of(group):
@@ -134,11 +166,30 @@ def records_of(group):
 def test_notes_are_read_no_worse_than_recorded(
     name, migrated_sqlite, engines, tmp_path
 ):
-    right, total = score(name, migrated_sqlite, engines, tmp_path)
+    cases = groups_for(name, migrated_sqlite, engines, tmp_path)
 
-    print({kind: f"{right[kind]} of {total[kind]}" for kind in sorted(total)})  # noqa: T201
-    wrong = total - right
-    assert not wrong - Counter(LIMITS[name])
+    assert not wrong_results(cases, accept_all) - Counter(LIMITS[name])
+
+
+def test_unseen_notes_are_ticked_no_worse_than_recorded(
+    migrated_sqlite, engines, tmp_path
+):
+    cases = groups_for("unseen", migrated_sqlite, engines, tmp_path)
+
+    assert not wrong_results(cases, accept_ticked) - Counter(LIMITS_AS_TICKED)
+
+
+@pytest.mark.parametrize("name", REPORT_LIMITS)
+def test_near_misses_are_read_no_worse_than_recorded(
+    name, migrated_sqlite, engines, tmp_path
+):
+    cases = groups_for(name, migrated_sqlite, engines, tmp_path)
+
+    readings = Counter(reading_of(group, case) for group, case in cases)
+
+    print(dict(sorted(readings.items())))  # noqa: T201
+    for kind in ("wrongly ticked", "wrongly suggested", "missed"):
+        assert readings[kind] <= REPORT_LIMITS[name].get(kind, 0), kind
 
 
 def test_resent_notes_leave_the_records_as_they_are(migrated_sqlite, engines, tmp_path):
