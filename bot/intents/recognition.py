@@ -41,10 +41,6 @@ _SALUTATION = re.compile(
     r" (?=\S+ \S+ \S)",
     re.IGNORECASE,
 )
-_DECISION_TO_CORRECT = re.compile(
-    r"(?i)\b(?:(?:change|correct|fix|edit|reword) (D-\d+)"
-    r"|(D-\d+) (?:is wrong|has a (?:mistake|typo)|should (?:say|read)))\b"
-)
 _DIGEST = re.compile(
     r"(?i)(?:my |the )?(?:weekly )?digests?(?: (?:settings?|on|off))?\W*"
 )
@@ -131,7 +127,6 @@ def recognise(
         or _digest_settings(line, catalogue)
         or _poll_as_survey(line, catalogue)
         or _ending_a_vote(line, catalogue, context)
-        or _correcting_a_decision(line, catalogue, context)
         or recognise_mistaken_decision(line, catalogue, context)
         or classify_request(line, catalogue, context)
     )
@@ -228,18 +223,6 @@ def _poll_as_survey(line: str, catalogue: Catalogue) -> Recognition | None:
     invocation = Invocation("/sig", f"ask {question}", asks_first=True)
     label = fill(intent.label, {"text": question})
     return Recognition(intent.name, [Choice(invocation, label)])
-
-
-def _correcting_a_decision(
-    line: str, catalogue: Catalogue, context: Context | None
-) -> Recognition | None:
-    """Show a decision that is said to be wrong, as its card offers to edit it."""
-    decision = _DECISION_TO_CORRECT.search(line)
-    if decision is None or "/decision" not in catalogue.commands:
-        return None
-    name = "/decision show"
-    ref = decision[1] or decision[2]
-    return Recognition(name, [choice_for(name, ref, catalogue, context)])
 
 
 def _ending_a_vote(

@@ -12,7 +12,7 @@ from bot.domain.common.permissions import Role
 from bot.domain.minutes.edits import without_marks
 from bot.domain.minutes.models import NO_OWNER, ActionRow
 from bot.domain.minutes.notes import statuses
-from bot.domain.minutes.notes.actions import read_due
+from bot.domain.minutes.notes.due_dates import read_due
 from bot.domain.minutes.notes.duplicates import keywords, similarity
 from bot.domain.minutes.notes.tables import read_header
 from bot.domain.minutes.notes.template import places

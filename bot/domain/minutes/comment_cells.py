@@ -10,7 +10,7 @@ from itertools import chain
 from bot.domain.minutes.drafts import NotesItem
 from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import ItemValues
-from bot.domain.minutes.notes.actions import read_due
+from bot.domain.minutes.notes.due_dates import read_due
 from bot.domain.minutes.notes.signals import CHANGE, EXTENSION, HANDOVER
 from bot.domain.minutes.notes.vocabulary import PARTICIPLE, mentions
 

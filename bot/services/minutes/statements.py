@@ -32,7 +32,7 @@ from bot.domain.minutes.history import (
 )
 from bot.domain.minutes.lists import read_entries
 from bot.domain.minutes.models import ActionRow
-from bot.domain.minutes.notes.actions import read_due
+from bot.domain.minutes.notes.due_dates import read_due
 from bot.domain.minutes.notes.prose import find_skipped_months
 from bot.domain.minutes.notes.vocabulary import NEXT_MEETING, mentions
 from bot.services import decisions

@@ -1,7 +1,6 @@
 """Parse one action from notes: its owners, due date and whether it is done."""
 
 import re
-from calendar import month_name
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date
@@ -11,11 +10,12 @@ from bot.domain.actions.drafts import with_marked_deadline
 from bot.domain.actions.numbers import format_numbers, listed_numbers
 from bot.domain.common import dates
 from bot.domain.common.folding import fold_aligned
-from bot.domain.common.personal_data.person_names import MAX_NAME, name_words
+from bot.domain.common.personal_data.person_names import name_words
 from bot.domain.group.owners import means_everyone
 from bot.domain.minutes.notes import loose, prose, signals, statuses, terse, vocabulary
+from bot.domain.minutes.notes.due_dates import day_of, read_due
 from bot.domain.minutes.notes.duplicates import keywords
-from bot.domain.minutes.notes.models import MAX_ITEM_LENGTH, MAX_ITEMS, ProposedAction
+from bot.domain.minutes.notes.models import MAX_ITEM_LENGTH, ProposedAction
 from bot.domain.minutes.notes.people import (
     EDGES,
     TAIL,
@@ -59,9 +59,6 @@ _BY_NEXT_MEETING = re.compile(
 _DEPENDENT = f"{vocabulary.REFERS_BACK}|{signals.CHANGE}|{vocabulary.HEDGE}|latest"
 _OPENS_REMARK = vocabulary.NOT_NAMES - vocabulary.ARTICLES
 _MAX_CLAUSES = 12
-_NUMERIC_DAY = re.compile(
-    r"(?<![\d./-])(\d\d?)[./-](0?[1-9]|1[0-2])\b(?:[./-](?:20)?(\d\d)\b|\.)?"
-)
 _DASH = re.compile(
     r" (?:[-\u2013\u2014|→]|--?>|=>|--) |(?<=[.:,]) (?=[@A-Z])| (?=@\S+$)"
 )
@@ -78,29 +75,6 @@ _STATUS = (
     r"|(?<=ward|over) (?:to|from) "
     r"|(?<=done|eted|shed|digt) (?:\d|last |this |yesterday|today|already))"
 )
-# Not "A-1 is not needed in May", nor a council's "Amendment A-1 was withdrawn".
-_CANCELLED = (
-    rf"(?!withdrawn){vocabulary.CANCELLED}(?=$|[.,;:!)]| [-(]| because | as )"
-    rf"(?!, {vocabulary.RESERVATION})"
-)
-_NUMBER_IS = (
-    r"\ba-0*(\d{1,6})\b(?: \([^()]{0,200}\))?[ :(-]{1,3}"
-    r"(?:is |are |was |were |ha(?:s|ve) been )?(?:now )?"
-)
-# If a task or a date follows, the line is read as a whole action instead.
-_NUMBER_CARRIED = (
-    rf"{_NUMBER_IS}{vocabulary.CARRIED_FORWARD}"
-    r"(?: to (?:the )?next \w+)?(?=\.?$|[.,;] a-\d)"
-)
-_NUMBER_DONE = (
-    rf"{_NUMBER_IS}"
-    rf"(?:✓|{vocabulary.DONE}(?! [a-z]{{3}}| in part|, {vocabulary.RESERVATION})\b"
-    rf"|({_CANCELLED}))"
-)
-_CONDITION = (
-    r"(?:once|when|if|whether|after|until|before|as soon as)(?=(?: a-\d+,?| and)* $)"
-)
-_NAMES_AFTER = re.compile(r"(?::| by | \()[^.;]{1,200}")
 _REPORTED_DONE = rf"\b(?:is|was|are|were|been|now|ist|est) {vocabulary.DONE}\b"
 
 
@@ -184,6 +158,10 @@ class ActionReader:
     def due(self, text: str) -> date | None:
         """Parse the due date in a cell or a labelled field."""
         return read_due(text, self.held_on)
+
+    def is_ahead(self, action: ProposedAction) -> bool:
+        """Whether an action is due after the meeting."""
+        return action.due is not None and action.due > self.held_on
 
     def _read_steps(self, text: str, owners: tuple[str, ...]) -> list[ProposedAction]:
         """Read "Anna: flyer by 3 March, poster by 9 March" as a task for each date."""
@@ -299,7 +277,7 @@ class ActionReader:
         if action.owners and not is_certain:
             return None
         reading = dates.find(details, dates.DateContext(day=self.held_on)).reading
-        due = None if self.people.is_person(details) else _day(reading, self.held_on)
+        due = None if self.people.is_person(details) else day_of(reading, self.held_on)
         if reading and due:
             details = details.replace(reading.words, "")
             action = replace(action, due_text=reading.words)
@@ -323,7 +301,7 @@ class ActionReader:
         before = action.text.partition(reading.words)[0] if reading else ""
         is_raised = pattern(_RAISED).search(fold_aligned(before))
         is_other_day = is_raised or MONTH_OF_EVENT.search(action.text)
-        due = _day(reading, self.held_on) if is_due and not is_other_day else None
+        due = day_of(reading, self.held_on) if is_due and not is_other_day else None
         if reading and due:
             action = replace(action, due_text=reading.words)
         # "Book the room for the workshop on 3 March" needs its date to make sense.
@@ -332,15 +310,6 @@ class ActionReader:
         return replace(
             action, text=_FINAL_DEADLINE.sub("", text) if due else text, due=due
         )
-
-
-def read_due(text: str, held_on: date) -> date | None:
-    """Parse a due date that was set at a meeting on this day."""
-    text = text[:MAX_NAME].strip(EDGES + "[]")
-    if text == "Jan":  # more often a colleague than a deadline
-        return None
-    now = dates.DateContext(day=held_on)
-    return _day(dates.read(text, now) or dates.read(f"by {text}", now), held_on)
 
 
 def is_done(status: str) -> bool:
@@ -354,45 +323,6 @@ def is_reported_done(text: str) -> bool:
     """Whether a review says something like "this has been completed"."""
     is_stated = pattern(_REPORTED_DONE).search(fold_aligned(text[:MAX_ITEM_LENGTH]))
     return bool(is_stated) and not statuses.is_qualified(text[:MAX_ITEM_LENGTH])
-
-
-def done_by_number(text: str) -> list[ProposedAction]:
-    """Return the actions that a text closes by number: "A-13 and A-15 are done"."""
-    actions = []
-    for report in islice(pattern(_NUMBER_DONE).finditer(fold_aligned(text)), MAX_ITEMS):
-        if vocabulary.mentions(_CONDITION, text[: report.start()][-MAX_NAME:]):
-            continue
-        names = _NAMES_AFTER.match(text, report.end())
-        actions += [
-            ProposedAction(
-                text=f"A-{number}",
-                number=number,
-                is_done=True,
-                is_cancelled=bool(report[2]),
-                selected=False,
-                remark=f"{report[2] or 'done'}{names[0]}" if names else "",
-            )
-            for number in _numbers_ending(text[: report.end(1)]) or [int(report[1])]
-        ]
-    return actions[:MAX_ITEMS]
-
-
-def _numbers_ending(text: str) -> tuple[int, ...]:
-    """Return the list or range of numbers that a text ends with."""
-    clause = text[-MAX_NAME:].rpartition(";")[2]
-    for reference in re.finditer(r"\bA-\d", clause):
-        numbers, rest = listed_numbers(clause[reference.start() :])
-        if not rest:
-            return numbers
-    return ()
-
-
-def carried_by_number(text: str) -> list[ProposedAction]:
-    """Return the actions that a text continues by number: "A-13 carried forward"."""
-    return [
-        ProposedAction(text="", number=int(n), is_carried_forward=True)
-        for n in pattern(_NUMBER_CARRIED).findall(fold_aligned(text))[:MAX_ITEMS]
-    ]
 
 
 def as_sentence(text: str) -> str:
@@ -454,32 +384,3 @@ def _without_status(text: str) -> tuple[str, str]:
         return text, statuses.UNCLEAR
     rest = text[match.end() :] if match[1] else text[: match.start()]
     return rest, match[1] or match[2]
-
-
-def _day(reading: dates.DateReading | None, held_on: date) -> date | None:
-    """Return the day of a reading: 03/04 is in April, and "by March" is its end."""
-    is_range = isinstance(reading, dates.AmbiguousDate) and reading.is_range
-    if isinstance(reading, dates.AmbiguousDate | dates.PastDate) and not is_range:
-        # Of two readings the later one is preferred, but an action may be overdue.
-        words, count = _NUMERIC_DAY.subn(_spelled_out, reading.words, count=1)
-        day_first = dates.read(words, dates.DateContext(day=held_on)) if count else None
-        if day_first is None and (figures := _NUMERIC_DAY.search(reading.words)):
-            # "Deadline 10/03" is found in a sentence, but is no date by itself.
-            day_first = dates.read(
-                _spelled_out(figures), dates.DateContext(day=held_on)
-            )
-        if isinstance(day_first, dates.ExactDate | dates.PastDate):
-            return day_first.day
-    if isinstance(reading, dates.AmbiguousDate):
-        # If the weekday in "Friday 12 May" is wrong, the number counts.
-        numbers = () if is_range else re.findall(r"\b\d\d?(?!\d)", reading.words)
-        written = [day for day in reading.days if day.day in map(int, numbers)]
-        return (written or reading.days)[-1]
-    return (
-        reading.day if isinstance(reading, dates.ExactDate | dates.PastDate) else None
-    )
-
-
-def _spelled_out(match: re.Match[str]) -> str:
-    day, month, year = match.groups()
-    return f"{day} {month_name[int(month)]}" + (f" 20{year}" if year else "")

@@ -106,7 +106,7 @@ def has_owner_and_deadline(sentence: str, reader: ActionReader) -> bool:
     if is_announcement(main) or mentions(_NO_TASK, main):
         return False
     action = reader.read(sentence)
-    is_ahead = action.due is not None and action.due > reader.held_on
+    is_ahead = reader.is_ahead(action)
     is_ahead |= mentions(_BY_NEXT_MEETING, sentence) and starts_with_verb(action.text)
     return is_ahead and any(map(reader.people.are_members, action.owners))
 

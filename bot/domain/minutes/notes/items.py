@@ -1,38 +1,27 @@
 """Collect the actions and decisions in meeting notes, line by line."""
 
-import re
-from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from itertools import pairwise
 
 from bot.domain.common.folding import fold_aligned
 from bot.domain.minutes.notes import (
-    loose,
+    list_entries,
     motions,
     prose,
-    signals,
     tables,
     vocabulary,
     vote_words,
 )
 from bot.domain.minutes.notes.actions import (
     ActionReader,
-    as_sentence,
-    carried_by_number,
-    done_by_number,
     is_done,
     is_reported_done,
 )
 from bot.domain.minutes.notes.agreements import Assembly
 from bot.domain.minutes.notes.assignments import (
-    ends_with_owner_and_date,
-    has_owner_and_deadline,
-    is_hedged,
     with_marker,
-    with_next_deadline,
 )
 from bot.domain.minutes.notes.decisions import DecisionCollector
-from bot.domain.minutes.notes.duplicates import deduplicate, keywords, tell_apart
+from bot.domain.minutes.notes.duplicates import deduplicate, tell_apart
 from bot.domain.minutes.notes.lines import NotesLine
 from bot.domain.minutes.notes.markers import (
     before_markers,
@@ -40,14 +29,15 @@ from bot.domain.minutes.notes.markers import (
     split_after_markers,
 )
 from bot.domain.minutes.notes.models import (
-    MAX_GUESSES,
     MAX_ITEM_LENGTH,
     MAX_ITEMS,
     STRUCK,
     ProposedAction,
     ProposedDecision,
 )
-from bot.domain.minutes.notes.people import NameRecogniser, starts_with_verb
+from bot.domain.minutes.notes.numbered_actions import carried_by_number, done_by_number
+from bot.domain.minutes.notes.people import starts_with_verb
+from bot.domain.minutes.notes.prose_tasks import ProseTaskCollector
 from bot.domain.minutes.notes.sections import ATTENDANCE, NotesSection
 from bot.domain.minutes.notes.statuses import UNCLEAR, may_close, status_of, with_status
 from bot.domain.minutes.notes.template.action_lines import read_tasks, with_topic
@@ -55,18 +45,11 @@ from bot.domain.minutes.notes.vocabulary import pattern
 
 _LISTS = set(NotesSection) - ATTENDANCE - {NotesSection.OTHER, NotesSection.UNDECIDED}
 _ACTION_LISTS = {NotesSection.ACTIONS, NotesSection.REVIEW}
-_DECISION_NUMBER = re.compile(r"^D-?\d[\d./-]*:? ")
 _PUT_TO_VOTE = "^(?:a |the )?motion|resolutions|seconded|^antrag(?=:)"
 _VOTED = f"{vote_words.VOTE}|{vote_words.PROPOSAL}|resolved|carried"
-_GROUP_NAME = re.compile(
-    r"(?i)(?:(?!the |an? )\w+ ){1,3}(?:sig|group|meeting)(?:[,:]| [-\u2013\d]|$)"
-)
-_PLAIN_HEADING = re.compile(r"(?!AOB|Other|Misc)\w+(?: \w+){0,2}")
 _MAX_PARAGRAPH = 2000  # it is read again for each owner beneath it
 _MAX_STATUS_WORDS = 3
 _NEW_DEADLINE = rf"\b(?:{vocabulary.DUE} ?:?|(?:forward|over) (?:to|until)(?= \d)) "
-_BEFORE_DEADLINE = f"{vocabulary.DUE}|by|before|until|for"
-_CONDITION = f"^(?:if|unless|in case|{vocabulary.HEDGE})"
 _OLD_ACTION = rf"{vocabulary.ACTION}\b"
 
 
@@ -79,8 +62,7 @@ class ItemCollector:
         # Items carry their list's number, because duplicates only occur across lists.
         self._actions: list[tuple[int, ProposedAction]] = []
         self._decisions = DecisionCollector(self._assembly)
-        self._guessed_actions: list[ProposedAction] = []
-        self._assigned: list[ProposedAction] = []
+        self._prose_tasks = ProseTaskCollector(reader, self._assembly)
         self._list = 0
         self._section = NotesSection.OTHER
         self._previous = ""
@@ -100,8 +82,12 @@ class ItemCollector:
     @property
     def is_truncated(self) -> bool:
         """Whether there are more items than are kept."""
-        total = len(self._actions) + len(self._assigned)
+        total = len(self._actions) + self._prose_tasks.count
         return total > MAX_ITEMS or self._decisions.is_truncated
+
+    @property
+    def _is_review(self) -> bool:
+        return self._section is NotesSection.REVIEW
 
     def add(self, section: NotesSection, line: NotesLine | None) -> None:
         """Consume the next line. None stands for a heading that starts a section."""
@@ -134,10 +120,10 @@ class ItemCollector:
 
     def actions(self) -> tuple[ProposedAction, ...]:
         """Return the actions, without those repeated in a closing summary."""
-        guesses = [(0, guess) for guess in self._guessed_actions]
+        guesses = [(0, guess) for guess in self._prose_tasks.guessed()]
         actions = [(n, _as_offered(action)) for n, action in self._actions[:MAX_ITEMS]]
         listed = [action for _, action in actions]
-        assigned = [(0, _unless_listed(each, listed)) for each in self._assigned]
+        assigned = [(0, each) for each in self._prose_tasks.assigned(listed)]
         return tell_apart(deduplicate((actions + assigned)[:MAX_ITEMS] + guesses))
 
     def decisions(self) -> tuple[ProposedDecision, ...]:
@@ -166,7 +152,9 @@ class ItemCollector:
         if is_nested and not is_separate:
             self._guess(line)
         elif self._section in _LISTS and not self._is_formal(line):
-            for entry in _entries_of(line, self._section, self._reader.people):
+            for entry in list_entries.entries_of(
+                line, self._section, self._reader.people
+            ):
                 self._add_list_entry(entry)
         elif self._section not in ATTENDANCE and line.checked is not None:
             self._collect(self._reader.read(line.text), line)
@@ -210,7 +198,7 @@ class ItemCollector:
     def _is_formal(self, line: NotesLine) -> bool:
         """Whether a line in a list is a recital, a motion or a vote, not an entry."""
         text = line.text[:MAX_ITEM_LENGTH]
-        if self._section is NotesSection.REVIEW:
+        if self._is_review:
             return any(map(self._is_business, prose.split_statements(text)))
         if self._section is NotesSection.DECISIONS and (
             motions.is_formality(text) or vocabulary.mentions(_PUT_TO_VOTE, text)
@@ -258,7 +246,7 @@ class ItemCollector:
             self._decisions.end_list()
         # A review lists the old actions first; one that follows a remark is new.
         is_old = (
-            self._section is NotesSection.REVIEW
+            self._is_review
             and not (self._has_remarks or self._assembly.is_formal)
             and pattern(_OLD_ACTION).match(fold_aligned(line.text))
         )
@@ -320,7 +308,9 @@ class ItemCollector:
         if changed.is_done and not is_marked:
             topic = prose.only_noun(action.text, self._reader.people)
             for sentence in prose.split_statements(line.text)[1:]:
-                self._add_assigned(sentence, line, topic)
+                self._prose_tasks.add_assigned(
+                    sentence, line, topic, is_review=self._is_review
+                )
         return True
 
     def _add_detail(self, line: NotesLine) -> bool:
@@ -329,8 +319,7 @@ class ItemCollector:
             return False
         number, action = self._actions[-1]
         is_nested = self._item is not None and line.indent > self._item.indent
-        is_review = self._section is NotesSection.REVIEW
-        if is_nested and is_review and is_reported_done(line.text):
+        if is_nested and self._is_review and is_reported_done(line.text):
             action = replace(action, is_done=True)
         elif ":" in line.text and not (detail := self._reader.read(line.text)).text:
             action = replace(
@@ -349,13 +338,14 @@ class ItemCollector:
 
     def _add_list_entry(self, line: NotesLine) -> None:
         """Add an entry of a list of actions or decisions."""
-        if self._subheading and _ends_subheading(self._subheading[0], line):
+        if self._subheading and list_entries.ends_subheading(self._subheading[0], line):
             self._subheading = None
-        if (owners := self._subheading_owners(line)) is not None:
+        section = self._section
+        owners = list_entries.subheading_owners(line, section, self._reader.people)
+        if owners is not None:
             self._subheading = (line, owners)
             self._item = None
             return
-        section = self._section
         actions = self._reader.read_all(line.text)
         action = actions[0]
         is_task = bool(action.owners) or starts_with_verb(line.text)
@@ -368,7 +358,7 @@ class ItemCollector:
                 map(self._reader.people.is_known, action.owners)
             )
         is_owned = section in _ACTION_LISTS and action.owners
-        is_report = section is NotesSection.ACTIONS and _is_report(
+        is_report = section is NotesSection.ACTIONS and list_entries.is_report(
             actions, line, self._reader.people
         )
         is_ongoing = is_report and prose.reports_ongoing_work(line.text)
@@ -377,7 +367,7 @@ class ItemCollector:
         elif section is NotesSection.DECISIONS or (
             section is NotesSection.MIXED and not is_task
         ):
-            self._collect(_listed_decision(line), line)
+            self._collect(list_entries.as_decision(line), line)
             self._item = line
         else:
             is_remark = line.text.endswith("?") or prose.reports_progress(line.text)
@@ -385,7 +375,7 @@ class ItemCollector:
             if action.owners and prose.is_announcement(line.text):
                 is_item = False
             is_old = section is NotesSection.REVIEW and not (
-                self._is_ahead(action)
+                self._reader.is_ahead(action)
                 and prose.find_assignment(line.text, self._reader.people)
             )
             is_new = is_item and not (is_old or is_ongoing)
@@ -395,24 +385,6 @@ class ItemCollector:
                 self._collect(
                     with_topic(replace(entry, selected=is_new), line.topic), line
                 )
-
-    def _subheading_owners(self, line: NotesLine) -> tuple[str, ...] | None:
-        """Return the owners, if any, that a subheading names; None for an item."""
-        people = self._reader.people
-        may_be_heading = line.is_title or line.has_children or not line.is_bullet
-        if people.is_person(line.text):
-            return people.names(line.text)
-        if may_be_heading and (owners := people.names(line.text)):
-            return () if people.has_attendees or is_done(line.text) else owners
-        is_task = people.leading(line.text)[0] or starts_with_verb(line.text)
-        if self._section is NotesSection.DECISIONS:
-            is_emphasised_entry = line.is_bullet and not line.has_children
-            is_title = line.text.endswith(":") or (
-                line.is_title and not is_emphasised_entry
-            )
-        else:
-            is_title = bool(line.level) or (line.is_title and not is_task)
-        return () if is_title and line.checked is None else None
 
     def _add_row(self, line: NotesLine) -> None:
         if self._starts_table(line):
@@ -450,9 +422,7 @@ class ItemCollector:
         is_summary = "owner" in self._columns and self._has_actions_in_text
         row = replace(line, agenda_item="") if is_summary else line
         for item in items:
-            is_old = self._section is NotesSection.REVIEW and isinstance(
-                item, ProposedAction
-            )
+            is_old = self._is_review and isinstance(item, ProposedAction)
             self._collect(replace(item, selected=item.selected and not is_old), row)
 
     def _add_cells(self, row: NotesLine) -> None:
@@ -485,92 +455,21 @@ class ItemCollector:
         )
         if is_heading and self._assembly.agrees(line.text):  # "Payments approved"
             return
+        self._prose_tasks.add_paragraph(line, self._previous, is_review=self._is_review)
         # "Anna agreed to ask" is no decision, unless the meeting voted on it.
         has_vote = vocabulary.mentions(_VOTED, line.text)
-        others = []
-        for before, sentence, after in _with_neighbours(line.text):
-            topic = self._subject_of(sentence, before) or self._topic_of(line)
-            is_statement = not (sentence[MAX_ITEM_LENGTH:] or sentence.endswith("?"))
-            is_task = is_statement and self._is_commitment(sentence)
-            if not is_task or has_vote or self._assembly.agrees(sentence):
-                others.append(sentence)
-            task = with_next_deadline(sentence, after, self._reader)
-            if is_statement and self._add_assigned(task, line, topic):
-                continue
-            is_request = loose.is_request(sentence[:MAX_ITEM_LENGTH])
-            has_room = len(self._guessed_actions) < MAX_GUESSES
-            if (is_statement or is_request) and has_room:
-                self._add_loose_task(task, line, topic, is_commitment=is_task)
-        self._add_prose(" ".join(others))
-
-    def _add_loose_task(
-        self, sentence: str, line: NotesLine, topic: str, *, is_commitment: bool
-    ) -> None:
-        """Tick "Jo books the room", and only suggest what is less definite."""
-        is_dated = has_owner_and_deadline(sentence, self._reader)
-        is_conditional = vocabulary.mentions(_CONDITION, sentence)
-        is_plain = self._assembly.may_be_casual and not self._assembly.speaks_german
-        is_plain = is_plain and not self._is_title(sentence)
-        planned = loose.find_task(sentence, self._reader.people) if is_plain else ""
-        if planned and not is_commitment:
-            sentence = planned
-            is_dated = has_owner_and_deadline(sentence, self._reader)
-        elif not (is_dated or is_commitment):
-            return
-        actions = [with_topic(each, topic) for each in self._reader.read_all(sentence)]
-        action = actions[0]
-        is_doubtful = (
-            line.is_struck
-            or is_conditional
-            or is_hedged(sentence)
-            or self._assigned[MAX_ITEMS:]
+        others = (
+            sentence
+            for sentence in prose.split_statements(line.text)
+            if has_vote
+            or not self._prose_tasks.states_commitment(sentence)
+            or self._assembly.agrees(sentence)
         )
-        is_task = starts_with_verb(action.text) or ends_with_owner_and_date(sentence)
-        # Any two of a deadline, a known verb and a member as the subject will do.
-        signs = (is_dated, is_task, sentence == planned and bool(action.owners))
-        if sum(signs) > 1 and not is_doubtful:
-            self._assigned += actions
-        else:
-            self._guessed_actions += [replace(each, selected=False) for each in actions]
-
-    def _is_title(self, sentence: str) -> bool:
-        """Whether notes open like "Port logistics SIG", in which "Port" is no owner."""
-        return not self._previous and bool(_GROUP_NAME.match(sentence))
-
-    def _add_assigned(self, sentence: str, line: NotesLine, topic: str) -> bool:
-        """Add the tasks of a sentence like "Anna to write it", if Anna is a member."""
-        if self._assembly.speaks_german:  # where "will" means "wants"
-            return False
-        people = self._reader.people
-        sentence = prose.without_report(people.with_author(sentence), people)
-        found = prose.find_assignment(sentence, people)
-        if found is None or line.is_struck or self._assigned[MAX_ITEMS:]:
-            return False
-        label, task = found
-        for action in read_tasks(task, self._reader):
-            is_new = self._is_ahead(action) or self._section is not NotesSection.REVIEW
-            firm = replace(action, selected=is_new and not action.is_done)
-            self._assigned.append(with_topic(firm, label or topic))
-        return True
-
-    def _subject_of(self, sentence: str, before: str) -> str:
-        """Return what "it" means in a task, from the clause or sentence before it."""
-        clause, writers_task, _ = sentence.partition(", I")
-        return prose.only_noun(clause if writers_task else before, self._reader.people)
-
-    def _topic_of(self, line: NotesLine) -> str:
-        """Return a line's agenda item, or else a few words on the line above it."""
-        is_heading = _PLAIN_HEADING.fullmatch(self._previous)
-        item = "" if line.agenda_item.endswith(",") else line.agenda_item  # a greeting
-        return item or (self._previous if is_heading else "")
-
-    def _is_ahead(self, action: ProposedAction) -> bool:
-        return action.due is not None and action.due > self._reader.held_on
+        self._add_prose(" ".join(others))
 
     def _add_prose(self, text: str) -> None:
         if self._section is not NotesSection.UNDECIDED:
-            is_review = self._section is NotesSection.REVIEW
-            self._decisions.add_prose(text, is_review=is_review)
+            self._decisions.add_prose(text, is_review=self._is_review)
 
     def _is_commitment(self, sentence: str) -> bool:
         people = self._reader.people
@@ -589,60 +488,24 @@ class ItemCollector:
             if not is_empty:
                 self._decisions.add_marked(item, self._list)
         elif not is_empty or item.number:
-            is_review = self._section is NotesSection.REVIEW
             done = item.is_done or bool(line.checked)
             if line.is_struck and line.cells and not done:  # done, or dropped?
                 item = replace(item, remark=STRUCK, is_open=False)
             elif line.is_struck:
                 done = True
-            is_report = is_review or (item.text.startswith("The ") and not item.owners)
+            is_report = self._is_review or (
+                item.text.startswith("The ") and not item.owners
+            )
             done = done or (is_report and is_reported_done(item.text))
             item = replace(
                 item,
                 agenda_item=line.agenda_item,
                 is_done=done,
-                is_review=is_review,
+                is_review=self._is_review,
             )
             self._actions.append((self._list, item))
             self._has_actions_in_text |= not line.cells
             self._item = line
-
-
-def _with_neighbours(paragraph: str) -> Iterator[tuple[str, str, str]]:
-    """Yield each sentence between the one before it and the one after it."""
-    padded = ["", *prose.split_statements(paragraph), ""]
-    return zip(padded, padded[1:], padded[2:], strict=False)
-
-
-def _entries_of(
-    line: NotesLine, section: NotesSection, people: NameRecogniser
-) -> list[NotesLine]:
-    """Split a review's paragraph after finished work, if more work follows."""
-    is_review = section is NotesSection.REVIEW
-    sentences = prose.split_statements(line.text) if is_review else []
-    if sum(map(is_reported_done, sentences)) > 1:
-        return [replace(line, text=sentence) for sentence in sentences]
-    for at, (last, following) in enumerate(pairwise(sentences), start=1):
-        if signals.states_result(last) and prose.find_assignment(following, people):
-            parts = (sentences[:at], sentences[at:])
-            report, task = map(" ".join, parts)
-            topic = prose.only_noun(report, people)
-            return [replace(line, text=report), replace(line, text=task, topic=topic)]
-    return [line]
-
-
-def _is_report(
-    actions: Sequence[ProposedAction], line: NotesLine, people: NameRecogniser
-) -> bool:
-    """Whether an entry is like "Anna sent it", with no number, status or deadline."""
-    action, *others = actions
-    has_status = action.remark or line.checked is not None
-    has_deadline = action.due and vocabulary.mentions(_BEFORE_DEADLINE, line.text)
-    if others or action.number or has_status or has_deadline:
-        return False
-    if prose.reports_work(line.text, people):
-        return True
-    return not action.owners and prose.reports_delay(line.text)
 
 
 def _as_offered(action: ProposedAction) -> ProposedAction:
@@ -651,34 +514,6 @@ def _as_offered(action: ProposedAction) -> ProposedAction:
     return replace(action, selected=is_wanted and not action.is_done)
 
 
-def _unless_listed(
-    action: ProposedAction, listed: Sequence[ProposedAction]
-) -> ProposedAction:
-    """Untick a sentence whose task the marked actions may have in other words."""
-    names = set(" ".join(action.owners).split())
-    is_listed = any(
-        names.intersection(" ".join(each.owners).split())
-        and keywords(action.text) & keywords(each.text)
-        for each in listed
-        if each.selected
-    )
-    return replace(action, selected=False) if is_listed else action
-
-
 def _is_closing_update(text: str) -> bool:
     """Whether a line is like "Update: Eva said that it had been done"."""
     return vocabulary.mentions(f"^{vocabulary.STATUS}", text) and may_close(text)
-
-
-def _listed_decision(line: NotesLine) -> ProposedDecision:
-    text = line.text
-    if line.topic:
-        text = f"{line.topic}:{text.removeprefix(line.topic)}"
-    text = as_sentence(_DECISION_NUMBER.sub("", text))
-    return ProposedDecision(text=text, selected=not prose.is_undecided(text))
-
-
-def _ends_subheading(heading: NotesLine, line: NotesLine) -> bool:
-    """Whether a line falls outside the list under an owner's subheading."""
-    is_sibling = line.is_bullet and line.is_numbered == heading.is_numbered
-    return heading.is_bullet and is_sibling and line.indent <= heading.indent

@@ -38,7 +38,6 @@ from storage.actions import records as action_rows
 # More would not fit in a message once all are ticked.
 _MAX_TO_REVIEW = 15
 _SHARE_OF_WORDS = 0.3
-_TAKES_OVER = r"^tak(?:e|ing) (?:.* )?(?:over|off)"
 _FINISHED = {Progress.DONE, Progress.PROBABLY_DONE}
 _DROPPED = {Progress.DROPPED, Progress.PROBABLY_DROPPED}
 
@@ -366,7 +365,7 @@ def _unless_reported(
     if _is_mention(item) and (is_change or (own and item.has_free_status)):
         return None
     is_stated = item.numbers or item.row or item.is_cancelled
-    is_handover = mentions(_TAKES_OVER, item.text) or continues_task(item)
+    is_handover = mentions(f"^{signals.HANDOVER}", item.text) or continues_task(item)
     if is_stated or not (is_change or (own and (is_handover or is_report(item)))):
         return item
     if (is_change and (is_handover or not sets_task(item))) or item.has_free_status:

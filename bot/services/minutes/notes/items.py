@@ -17,7 +17,7 @@ from bot.domain.minutes.drafts import NotesDraft, NotesItem
 from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import ImportedItem, NotesImport, NotesItemKind
 from bot.domain.minutes.notes import ParsedNotes, ProposedAction, statuses
-from bot.domain.minutes.notes.actions import read_due
+from bot.domain.minutes.notes.due_dates import read_due
 from bot.domain.minutes.notes.duplicates import distinct_text
 from bot.domain.minutes.notes.template.places import prepared_at
 from bot.domain.minutes.questions import with_questions

@@ -1,0 +1,93 @@
+"""Tell apart the entries of a list of actions or decisions."""
+
+import re
+from collections.abc import Sequence
+from dataclasses import replace
+from itertools import pairwise
+
+from bot.domain.minutes.notes import (
+    prose,
+    signals,
+    vocabulary,
+)
+from bot.domain.minutes.notes.actions import (
+    as_sentence,
+    is_done,
+    is_reported_done,
+)
+from bot.domain.minutes.notes.lines import NotesLine
+from bot.domain.minutes.notes.models import (
+    ProposedAction,
+    ProposedDecision,
+)
+from bot.domain.minutes.notes.people import NameRecogniser, starts_with_verb
+from bot.domain.minutes.notes.sections import NotesSection
+
+_DECISION_NUMBER = re.compile(r"^D-?\d[\d./-]*:? ")
+_BEFORE_DEADLINE = f"{vocabulary.DUE}|by|before|until|for"
+
+
+def entries_of(
+    line: NotesLine, section: NotesSection, people: NameRecogniser
+) -> list[NotesLine]:
+    """Split a review's paragraph after finished work, if more work follows."""
+    is_review = section is NotesSection.REVIEW
+    sentences = prose.split_statements(line.text) if is_review else []
+    if sum(map(is_reported_done, sentences)) > 1:
+        return [replace(line, text=sentence) for sentence in sentences]
+    for at, (last, following) in enumerate(pairwise(sentences), start=1):
+        if signals.states_result(last) and prose.find_assignment(following, people):
+            parts = (sentences[:at], sentences[at:])
+            report, task = map(" ".join, parts)
+            topic = prose.only_noun(report, people)
+            return [replace(line, text=report), replace(line, text=task, topic=topic)]
+    return [line]
+
+
+def is_report(
+    actions: Sequence[ProposedAction], line: NotesLine, people: NameRecogniser
+) -> bool:
+    """Whether an entry is like "Anna sent it", with no number, status or deadline."""
+    action, *others = actions
+    has_status = action.remark or line.checked is not None
+    has_deadline = action.due and vocabulary.mentions(_BEFORE_DEADLINE, line.text)
+    if others or action.number or has_status or has_deadline:
+        return False
+    if prose.reports_work(line.text, people):
+        return True
+    return not action.owners and prose.reports_delay(line.text)
+
+
+def as_decision(line: NotesLine) -> ProposedDecision:
+    """Return an entry of a list of decisions, without its number."""
+    text = line.text
+    if line.topic:
+        text = f"{line.topic}:{text.removeprefix(line.topic)}"
+    text = as_sentence(_DECISION_NUMBER.sub("", text))
+    return ProposedDecision(text=text, selected=not prose.is_undecided(text))
+
+
+def ends_subheading(heading: NotesLine, line: NotesLine) -> bool:
+    """Whether a line falls outside the list under an owner's subheading."""
+    is_sibling = line.is_bullet and line.is_numbered == heading.is_numbered
+    return heading.is_bullet and is_sibling and line.indent <= heading.indent
+
+
+def subheading_owners(
+    line: NotesLine, section: NotesSection, people: NameRecogniser
+) -> tuple[str, ...] | None:
+    """Return the owners, if any, that a subheading names; None for an item."""
+    may_be_heading = line.is_title or line.has_children or not line.is_bullet
+    if people.is_person(line.text):
+        return people.names(line.text)
+    if may_be_heading and (owners := people.names(line.text)):
+        return () if people.has_attendees or is_done(line.text) else owners
+    is_task = people.leading(line.text)[0] or starts_with_verb(line.text)
+    if section is NotesSection.DECISIONS:
+        is_emphasised_entry = line.is_bullet and not line.has_children
+        is_title = line.text.endswith(":") or (
+            line.is_title and not is_emphasised_entry
+        )
+    else:
+        is_title = bool(line.level) or (line.is_title and not is_task)
+    return () if is_title and line.checked is None else None

@@ -1,0 +1,176 @@
+"""Collect the tasks that sentences set without any marker."""
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from bot.domain.minutes.notes import (
+    loose,
+    prose,
+    vocabulary,
+)
+from bot.domain.minutes.notes.actions import (
+    ActionReader,
+)
+from bot.domain.minutes.notes.agreements import Assembly
+from bot.domain.minutes.notes.assignments import (
+    ends_with_owner_and_date,
+    has_owner_and_deadline,
+    is_hedged,
+    with_next_deadline,
+)
+from bot.domain.minutes.notes.duplicates import keywords
+from bot.domain.minutes.notes.lines import NotesLine
+from bot.domain.minutes.notes.models import (
+    MAX_GUESSES,
+    MAX_ITEM_LENGTH,
+    MAX_ITEMS,
+    ProposedAction,
+)
+from bot.domain.minutes.notes.people import NameRecogniser, starts_with_verb
+from bot.domain.minutes.notes.template.action_lines import read_tasks, with_topic
+
+_GROUP_NAME = re.compile(
+    r"(?i)(?:(?!the |an? )\w+ ){1,3}(?:sig|group|meeting)(?:[,:]| [-\u2013\d]|$)"
+)
+_PLAIN_HEADING = re.compile(r"(?!AOB|Other|Misc)\w+(?: \w+){0,2}")
+_CONDITION = f"^(?:if|unless|in case|{vocabulary.HEDGE})"
+
+
+class ProseTaskCollector:
+    """Consumes paragraphs; ticks their firm tasks and suggests the less definite."""
+
+    def __init__(self, reader: ActionReader, assembly: Assembly) -> None:
+        self._reader = reader
+        self._assembly = assembly
+        self._assigned: list[ProposedAction] = []
+        self._guessed: list[ProposedAction] = []
+
+    @property
+    def count(self) -> int:
+        """The number of firm tasks."""
+        return len(self._assigned)
+
+    def assigned(self, listed: Sequence[ProposedAction]) -> list[ProposedAction]:
+        """Return the firm tasks, unticked if a ``listed`` action may repeat them."""
+        return [_unless_listed(each, listed) for each in self._assigned]
+
+    def guessed(self) -> list[ProposedAction]:
+        """Return the tasks that are only suggested."""
+        return self._guessed
+
+    def add_paragraph(self, line: NotesLine, previous: str, *, is_review: bool) -> None:
+        """Add the tasks of a paragraph; ``previous`` is the line above it."""
+        people = self._reader.people
+        for before, sentence, after in _with_neighbours(line.text):
+            topic = _subject_of(sentence, before, people) or _topic_of(line, previous)
+            task = with_next_deadline(sentence, after, self._reader)
+            is_statement = _is_statement(sentence)
+            if is_statement and self.add_assigned(
+                task, line, topic, is_review=is_review
+            ):
+                continue
+            is_request = loose.is_request(sentence[:MAX_ITEM_LENGTH])
+            if (is_statement or is_request) and len(self._guessed) < MAX_GUESSES:
+                is_commitment = self.states_commitment(sentence)
+                # Notes may open like "Port logistics SIG", in which "Port" is no owner.
+                is_title = not previous and _GROUP_NAME.match(task)
+                planned = "" if is_title else self._planned_task(task)
+                self._add_loose(task, planned, line, topic, is_commitment=is_commitment)
+
+    def states_commitment(self, sentence: str) -> bool:
+        """Whether a sentence says, rather than asks, that someone will do something."""
+        people = self._reader.people
+        return _is_statement(sentence) and prose.is_commitment(
+            people.with_author(sentence), people
+        )
+
+    def add_assigned(
+        self, sentence: str, line: NotesLine, topic: str, *, is_review: bool
+    ) -> bool:
+        """Add the tasks of a sentence like "Anna to write it", if Anna is a member."""
+        if self._assembly.speaks_german:  # where "will" means "wants"
+            return False
+        people = self._reader.people
+        sentence = prose.without_report(people.with_author(sentence), people)
+        found = prose.find_assignment(sentence, people)
+        if found is None or line.is_struck or self._assigned[MAX_ITEMS:]:
+            return False
+        label, task = found
+        for action in read_tasks(task, self._reader):
+            is_new = self._reader.is_ahead(action) or not is_review
+            firm = replace(action, selected=is_new and not action.is_done)
+            self._assigned.append(with_topic(firm, label or topic))
+        return True
+
+    def _planned_task(self, sentence: str) -> str:
+        is_casual = self._assembly.may_be_casual and not self._assembly.speaks_german
+        return loose.find_task(sentence, self._reader.people) if is_casual else ""
+
+    def _add_loose(
+        self,
+        sentence: str,
+        planned: str,
+        line: NotesLine,
+        topic: str,
+        *,
+        is_commitment: bool,
+    ) -> None:
+        """Tick "Jo books the room", which is ``planned`` as "Jo will book the room"."""
+        is_conditional = vocabulary.mentions(_CONDITION, sentence)
+        if planned and not is_commitment:
+            sentence = planned
+        is_dated = has_owner_and_deadline(sentence, self._reader)
+        if not (planned or is_dated or is_commitment):
+            return
+        actions = [with_topic(each, topic) for each in self._reader.read_all(sentence)]
+        action = actions[0]
+        is_doubtful = (
+            line.is_struck
+            or is_conditional
+            or is_hedged(sentence)
+            or self._assigned[MAX_ITEMS:]
+        )
+        is_task = starts_with_verb(action.text) or ends_with_owner_and_date(sentence)
+        # Any two of a deadline, a known verb and a member as the subject will do.
+        signs = (is_dated, is_task, sentence == planned and bool(action.owners))
+        if sum(signs) > 1 and not is_doubtful:
+            self._assigned += actions
+        else:
+            self._guessed += [replace(each, selected=False) for each in actions]
+
+
+def _is_statement(sentence: str) -> bool:
+    return not (sentence[MAX_ITEM_LENGTH:] or sentence.endswith("?"))
+
+
+def _with_neighbours(paragraph: str) -> Iterator[tuple[str, str, str]]:
+    """Yield each sentence between the one before it and the one after it."""
+    padded = ["", *prose.split_statements(paragraph), ""]
+    return zip(padded, padded[1:], padded[2:], strict=False)
+
+
+def _subject_of(sentence: str, before: str, people: NameRecogniser) -> str:
+    """Return what "it" means in a task, from the clause or sentence before it."""
+    clause, writers_task, _ = sentence.partition(", I")
+    return prose.only_noun(clause if writers_task else before, people)
+
+
+def _topic_of(line: NotesLine, previous: str) -> str:
+    """Return a line's agenda item, or else a few words on the line above it."""
+    item = "" if line.agenda_item.endswith(",") else line.agenda_item  # a greeting
+    return item or (previous if _PLAIN_HEADING.fullmatch(previous) else "")
+
+
+def _unless_listed(
+    action: ProposedAction, listed: Sequence[ProposedAction]
+) -> ProposedAction:
+    """Untick a sentence whose task the marked actions may have in other words."""
+    names = set(" ".join(action.owners).split())
+    is_listed = any(
+        names.intersection(" ".join(each.owners).split())
+        and keywords(action.text) & keywords(each.text)
+        for each in listed
+        if each.selected
+    )
+    return replace(action, selected=False) if is_listed else action
