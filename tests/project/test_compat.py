@@ -157,10 +157,6 @@ RELEASES = sorted(
     path.stem for path in (ROOT / "tests/data/released_results").glob("*.txt")
 )
 ADAPTERS = sorted((ROOT / "bot/compat/adapters").glob("[!_]*.py"))
-UNUSED_ARGUMENTS = {
-    "paper_import.draft_with_edits(purposes)",  # the text has every edit
-    "paper_import.reimport_of(purposes)",
-}
 
 
 def run(program, stdin="", **environment):
@@ -243,7 +239,7 @@ def test_adapters_use_their_arguments():
         for argument in unused_arguments(node)
     }
 
-    assert unused == UNUSED_ARGUMENTS
+    assert unused == set()
 
 
 def test_no_entry_only_raises():

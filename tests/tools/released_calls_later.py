@@ -6,8 +6,13 @@ Each release builds its sample groups with its own tests/support.
 from dataclasses import replace
 from datetime import UTC, date, datetime
 from functools import partial
+from io import BytesIO
 from pathlib import Path
 from pkgutil import resolve_name as old
+
+import docx
+from docx.oxml import parse_xml
+from docx.oxml.ns import nsdecls
 
 TODAY = date(2027, 3, 12)
 NOTES = """The hall is green.
@@ -34,6 +39,32 @@ Two practices from two countries report difficulties with funding (P-1, P-2).
 
 - *Night line* (Estonia, P-1): “The grant ran out.”
 - *Old ferry* (Latvia, P-99): “Nobody paid.” We agree."""
+PURPOSE = "We compare how regions bring care closer to home."
+DRAFT = f"""---
+title: "Care"
+snapshot: "edc78ac8887b9813"
+---
+
+# Care {{#title-page}}
+
+Written in Tartu.
+
+## Introduction {{#sec-introduction}}
+
+{PURPOSE}
+
+The group has two clusters.
+
+<!-- sig:begin introduction rev=1 sha=67ff5398 -->
+Our mandate came from the assembly.
+<!-- sig:end introduction -->
+
+## Practices {{#sec-practices}}
+
+### Night line (P-1) {{#p-1}}
+
+Nurses answer the phone.
+"""
 
 
 def support(path):
@@ -48,6 +79,60 @@ def diffs(_db):
     edit = old("bot.domain.whitepaper.reimport:GeneratedEdit")(before="a", after="b")
     moved = edit.past_headings(["sec-aims", "p-1"])
     yield "past_headings", (moved.section, moved.anchor)
+
+
+def _edited_word_file():
+    """Return DRAFT with an edit to each paragraph, and two people's tracked changes."""
+    render = old("templates.whitepaper.documents.word:render_docx")
+    document = docx.Document(BytesIO(render(DRAFT).content))
+
+    def find(words):
+        return next(each for each in document.paragraphs if words in each.text)
+
+    for words in ("Tartu", "closer to home", "two clusters", "mandate", "Nurses"):
+        find(words).add_run(" Really.")
+    find("Tartu").insert_paragraph_before("For our funders.")
+    for author in ("Ada", "Bo"):
+        tracked = (
+            f'<w:ins {nsdecls("w")} w:id="900" w:author="{author}">'
+            f'<w:r><w:t xml:space="preserve"> {author} agrees.</w:t></w:r></w:ins>'
+        )
+        find("closer to home")._p.append(parse_xml(tracked))
+    file = BytesIO()
+    document.save(file)
+    return file.getvalue()
+
+
+def _draft_and_notes(markdown, notes):
+    changed = [line for line in markdown.splitlines() if line not in DRAFT]
+    return changed, [
+        (note.section, note.anchor, note.is_passage, note.before, note.after, note.by)
+        for note in notes
+    ]
+
+
+def word_edits(_db):
+    reimport = old("templates.whitepaper.documents.word_reimport")
+    reader = old("templates.whitepaper.documents.word_reader")
+    read_versions = old("templates.whitepaper.documents.word_tracking:read_versions")
+    known_names = old("bot.domain.whitepaper.tracking:KnownNames")
+    data = _edited_word_file()
+    original = reimport.parse_original(DRAFT)
+    base, _ = original
+    images = reader.ImageCollector(DRAFT)
+    file = reader.read_word(data, images)
+    read = reimport.apply_word_edits(data, DRAFT)
+    yield "apply_word_edits", _draft_and_notes(read.markdown, read.notes)
+    for purposes in ([], ["An earlier purpose.", PURPOSE]):
+        edited = reimport.draft_with_edits(DRAFT, base, file.accepted.blocks, purposes)
+        yield "draft_with_edits", _draft_and_notes(*edited)
+        read = reimport.reimport_of(file, DRAFT, base, images, purposes)
+        yield "reimport_of", _draft_and_notes(read.markdown, read.notes)
+        for names in (known_names(), known_names(editors=("Ada",))):
+            versions = read_versions(data, DRAFT, original, purposes, names)
+            yield "read_versions", versions.untracked == read
+            for each in filter(None, (versions.own, *versions.suggested)):
+                yield each.by, _draft_and_notes(each.markdown, each.notes)
 
 
 class Minutes:
@@ -228,7 +313,7 @@ def reasons(_db):
 
 
 PARTS = {
-    "0.3": [diffs],
+    "0.3": [diffs, word_edits],
     "0.4": [records],
     "0.5": [resent_notes, analysis, schedules],
     "0.6": [origins, notices, reasons],

@@ -9,19 +9,34 @@ from bot.domain.common.comparing.diff import DiffRange
 from bot.domain.common.comparing.merging import merge
 from bot.domain.common.rich_text import from_markdown, to_markdown
 from bot.domain.whitepaper import Edition, Paper, Picture, Section, Snapshot
-from bot.domain.whitepaper.markup.markers import EditedDraft
+from bot.domain.whitepaper.markup.markers import (
+    EditedDraft,
+    Region,
+    split_regions,
+    with_bodies,
+)
 from bot.domain.whitepaper.paper_import.record_fields import PURPOSE, FieldKey
 from bot.domain.whitepaper.paper_import.reimport import (
+    UNPLACED_MARK,
     BodyEdit,
     GeneratedEdit,
     PaperImportPlan,
 )
+from bot.domain.whitepaper.paper_import.tracking import KnownNames
 from bot.paper_import import check
 from bot.paper_import import sections as section_texts
 from bot.paper_import.matching import match_parts
-from bot.paper_import.outline import Block, markdown_blocks, split_at_anchors
+from bot.paper_import.outline import (
+    COVER,
+    Block,
+    Outline,
+    is_prompt,
+    markdown_blocks,
+    split_at_anchors,
+)
 from bot.paper_import.planning import plan_draft
 from bot.paper_import.records.lines import Line, document_from, lines_of
+from bot.paper_import.word import tracking
 from bot.paper_import.word.blocks import WordBlock, WordText
 from bot.paper_import.word.drafts import (
     OriginalEdition,
@@ -29,9 +44,9 @@ from bot.paper_import.word.drafts import (
     parse_original,
     read_edits,
 )
-from bot.paper_import.word.parts import WordDraft
-from bot.paper_import.word.reader import ImageCollector, WordFile
-from bot.paper_import.word.tracking import read_versions
+from bot.paper_import.word.parts import WordDraft, block_edits, with_bracketed_notes
+from bot.paper_import.word.reader import ImageCollector, WordFile, read_word
+from bot.paper_import.word.rewriting import BlockEdits, apply_edits, label_footnotes
 from bot.services.whitepaper.paper_import.bases import (
     exported_drafts,
     sections_with_openings,
@@ -116,9 +131,15 @@ def edited_passages(
 ) -> list[tuple[str, DiffRange]]:
     """Return the anchor and the blocks of each passage that differs."""
     base = split_at_anchors(_blocks(old))
+    return _passages(base, match_parts(base, _blocks(new)), purposes)
+
+
+def _passages(
+    base: Outline, file: Outline, purposes: Collection[str]
+) -> list[tuple[str, DiffRange]]:
     purpose = section_texts.purpose_blocks(base.parts, purposes)
     passages = list[tuple[str, Sequence[Block], Sequence[Block]]]()
-    for part in match_parts(base, _blocks(new)).parts:
+    for part in file.parts:
         if original := base.by_anchor.get(part.anchor):
             if part.is_record:
                 passages.append((part.anchor, original.all_blocks, part.all_blocks))
@@ -154,7 +175,9 @@ def reimport_of(
     purposes: Collection[str] = (),
 ) -> WordReimport:
     """Apply a file's untracked edits, and list its tracked changes as suggestions."""
-    return read_edits(file, WordDraft(markdown, base), base, images)
+    read = read_edits(file, WordDraft(markdown, base), base, images)
+    text, notes = draft_with_edits(markdown, base, file.rejected.blocks, purposes)
+    return replace(read, markdown=text, notes=(*notes, *read.notes))
 
 
 def draft_with_edits(
@@ -163,9 +186,94 @@ def draft_with_edits(
     blocks: Sequence[WordBlock],
     purposes: Collection[str] = (),
 ) -> tuple[str, tuple[GeneratedEdit, ...]]:
-    """Return the draft as in ``blocks``. It has all edits now, so no notes are left."""
+    """Return the draft with its sections as in ``blocks``, and all other edits."""
     draft = WordDraft(markdown, base)
-    return draft.markdown_of(draft.parts_of(blocks)), ()
+    old = base.blocks
+    notes = []
+    rest = list[WordBlock]()
+    seen = 0
+    for anchor, span in _passages(draft.outline, draft.match(blocks), purposes):
+        before = old[span.start : span.end]
+        after = blocks[span.new_start : span.new_end]
+        if [block.key for block in before] != [block.key for block in after]:
+            note = _note(draft, span.start, before, after)
+            notes.append(replace(note, anchor=anchor, is_passage=True))
+        rest += [*blocks[seen : span.new_start], *before]
+        seen = span.new_end
+    edits = block_edits(old, [*rest, *blocks[seen:]])
+    text = _with_section_edits(markdown, base, edits)
+    for at, new in sorted(edits.changed.items()):
+        notes.append(_note(draft, at, [old[at]], new))
+    unplaced = [with_bracketed_notes(new) for _, new in sorted(edits.added.items())]
+    if unplaced and str(split_regions(markdown)[-1]).strip():
+        unplaced.insert(0, UNPLACED_MARK)
+    return "\n\n".join([text.rstrip(), *unplaced]) + "\n", tuple(notes)
+
+
+def _note(
+    draft: WordDraft, at: int, before: Sequence[WordBlock], after: Sequence[WordBlock]
+) -> GeneratedEdit:
+    parts = [part for part in draft.outline.parts for _ in part.all_blocks]
+    return GeneratedEdit(
+        anchor="" if parts[at].anchor == COVER else parts[at].anchor,
+        section=parts[at].section_key,
+        before=with_bracketed_notes(before),
+        after=with_bracketed_notes(after),
+    )
+
+
+def _with_section_edits(markdown: str, base: WordText, edits: BlockEdits) -> str:
+    """Apply the edits to hand-written text, and remove them from ``edits``."""
+    bodies = {}
+    regions = [part for part in split_regions(markdown) if isinstance(part, Region)]
+    for region, (start, end) in zip(regions, base.regions, strict=True):
+        if start == end and start and is_prompt(prompt := base.blocks[start - 1].text):
+            answer = "\n\n".join(edits.pop_range(start - 1, end).texts(0, 1))
+            text = label_footnotes(section_texts.without_prompt(answer, prompt))
+        else:
+            own = edits.pop_range(start, end)
+            text = apply_edits(region.body, base.blocks[start:end], own)
+        bodies[region.key] = text if text or start < end else region.body
+    return with_bodies(markdown, bodies)
+
+
+def read_section_versions(
+    data: bytes,
+    markdown: str,
+    original: OriginalEdition,
+    purposes: Collection[str],
+    names: KnownNames,
+) -> tracking.WordVersions:
+    """Like ``read_versions``, but edits outside the sections are only listed."""
+    base, charts = original
+    images = ImageCollector(markdown, dict(charts))
+    file = read_word(data, images)
+    authors = [*dict.fromkeys(author for author, _ in file.tracked)]
+    editors = names.editors_among(authors)
+    others = [author for author in authors if author not in editors]
+
+    def version(group: Sequence[str]) -> tracking.TrackedDraft:
+        blocks: Sequence[WordBlock]
+        blocks = read_word(data, images, authors=group).accepted.blocks
+        if group != editors:
+            blocks = tracking.tracked_blocks(base.blocks, file.rejected.blocks, blocks)
+        text, notes = draft_with_edits(markdown, base, blocks, purposes)
+        by = tracking.author_names(group)
+        return tracking.TrackedDraft(by=by, markdown=text, notes=notes)
+
+    return tracking.WordVersions(
+        own=version(editors) if editors else None,
+        suggested=tuple(map(version, tracking.author_groups(others, names))),
+        untracked=reimport_of(file, markdown, base, images, purposes),
+    )
+
+
+def apply_section_edits(
+    data: bytes, markdown: str, original: OriginalEdition | None = None
+) -> WordReimport:
+    """Like ``apply_word_edits``, but edits outside the sections are only listed."""
+    original = original or parse_original(markdown)
+    return read_section_versions(data, markdown, original, (), everyone()).untracked
 
 
 def readable_texts(edit: BodyEdit) -> tuple[str, str]:
@@ -197,7 +305,7 @@ def apply_word_edits(
 ) -> WordReimport:
     """Apply a Word file's edits to the edition it was exported from."""
     original = original or parse_original(markdown)
-    return read_versions(data, markdown, original, (), everyone()).untracked
+    return tracking.read_versions(data, markdown, original, (), everyone()).untracked
 
 
 def parse_upload(

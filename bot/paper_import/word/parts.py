@@ -134,7 +134,7 @@ class WordDraft:
             new[:0] = [WordBlock(text=extras, letters="")] if extras else []
         if self.outline.by_anchor[part.anchor].is_record:
             new = [replace(block, text=with_bracketed_notes([block])) for block in new]
-        edits = _block_edits(old, new)
+        edits = block_edits(old, new)
         return f"{heading}\n{self._rewritten(body, old, edits, start + 1, part.anchor)}"
 
     def _rewritten(
@@ -208,7 +208,8 @@ def with_bracketed_notes(blocks: Sequence[WordBlock]) -> str:
     return "\n\n".join(INLINE_FOOTNOTE.sub(" (\\1)", block.text) for block in blocks)
 
 
-def _block_edits(old: Sequence[WordBlock], new: Sequence[WordBlock]) -> BlockEdits:
+def block_edits(old: Sequence[WordBlock], new: Sequence[WordBlock]) -> BlockEdits:
+    """Return the edits that turn the old blocks into the new ones."""
     edits = BlockEdits()
     for span in block_spans(old, new):
         blocks = new[span.new_start : span.new_end]

@@ -76,9 +76,8 @@ def read_versions(
         return draft.parts_of(draft.as_exported(text.accepted.blocks))
 
     def version(group: Sequence[str], parts: Sequence[WordPart]) -> TrackedDraft:
-        by = ", ".join(author or UNKNOWN_AUTHOR for author in group)
         return TrackedDraft(
-            by=shorten(normalise_line(by), _NAMES_LIMIT),
+            by=author_names(group),
             markdown=draft.markdown_of(parts),
             notes=(),
         )
@@ -90,13 +89,19 @@ def read_versions(
         own=version(editors, accepted(editors)) if editors else None,
         suggested=tuple(
             version(group, _only_tracked(draft, rejected, accepted(group)))
-            for group in _groups(others, names)
+            for group in author_groups(others, names)
         ),
         untracked=read_edits(file, draft, base, images),
     )
 
 
-def _groups(authors: Sequence[str], names: KnownNames) -> Iterator[Sequence[str]]:
+def author_names(authors: Sequence[str]) -> str:
+    """Return the authors of tracked changes as one short line."""
+    by = ", ".join(author or UNKNOWN_AUTHOR for author in authors)
+    return shorten(normalise_line(by), _NAMES_LIMIT)
+
+
+def author_groups(authors: Sequence[str], names: KnownNames) -> Iterator[Sequence[str]]:
     """Yield each author alone, but the last ones together if there are many."""
     # An erased person's version is dropped later, so nobody may share it.
     yield from ([author] for author in authors if names.is_erased(author))
@@ -123,7 +128,7 @@ def _only_tracked(
         versions = (original[name], before[name], after[name])
         is_renamed = before[name].heading != after[name].heading
         heading = after[name].heading if is_renamed else original[name].heading
-        blocks = _tracked_blocks(*(part.blocks for part in versions))
+        blocks = tracked_blocks(*(part.blocks for part in versions))
         parts.append(WordPart(after[name].anchor, heading, blocks))
     return parts
 
@@ -132,7 +137,7 @@ def _name(part: WordPart) -> str:
     return part.anchor or (part.heading or part.blocks[0]).text
 
 
-def _tracked_blocks(
+def tracked_blocks(
     original: Sequence[WordBlock],
     rejected: Sequence[WordBlock],
     accepted: Sequence[WordBlock],
