@@ -23,6 +23,7 @@ from bot.domain.scheduling.agendas import (
 from templates.actions.formatting import buttons_for_all, by_task, carried
 from templates.common import forms, menus, pagination
 from templates.common.button_values import ButtonValue
+from templates.common.buttons import command_button
 from templates.common.expandable import ExpandableModal
 from templates.common.forms import RecordModalState
 from templates.common.messages import (
@@ -96,7 +97,7 @@ def listing(agenda: Agenda, *, offset: int = 0, notice: str = "") -> Post:
     number = agenda.meeting.number
     head = f"{_STALE if agenda.is_stale else notice}\n{_head(agenda)}".lstrip()
     lines = [head, "\n".join(_standing_items(agenda))] if agenda.standing else [head]
-    content: list[Content] = [*lines, *_shared_actions(agenda)]
+    content: list[Content] = [*lines, *_shared_actions(agenda), _all_actions(agenda)]
     for item in page.entries:
         lines.append(_STATE_PREFIXES.get(item.state, "") + _item_line(agenda, item))
         value = AgendaItemButton(
@@ -134,6 +135,14 @@ def _shared_actions(agenda: Agenda) -> Iterator[Content]:
         if agenda.may_order and len(owners) == len(copies) > 1:
             buttons = buttons_for_all(agenda.sig_id, [copy.number for copy in copies])
             yield menus.menu_row(_action(copies), buttons)
+
+
+def _all_actions(agenda: Agenda) -> ButtonElement | None:
+    """Return a button to the list of open actions if the agenda leaves some out."""
+    items = agenda.standing + agenda.covered
+    if agenda.is_full and any(len(by_task(item.actions)) > _TITLES for item in items):
+        return command_button("All open actions", "/action list", agenda.sig_id)
+    return None
 
 
 def saved(agenda: Agenda) -> Post:
@@ -197,9 +206,9 @@ def posted(agenda: Agenda) -> Post:
         name = f"*{practice.ref}* {_short(practice.title_for_guests)}".rstrip()
         note = forms.note(f":bulb: {name} hasn't been presented yet. Any volunteers?")
     propose = _propose(agenda) if agenda.is_open else None
-    return Post.of(
-        head, pack_lines(lines), note, propose, text=fallback_text(head, *lines)
-    )
+    text = fallback_text(head, *lines)
+    actions = _all_actions(agenda)
+    return Post.of(head, pack_lines(lines), note, actions, propose, text=text)
 
 
 def outline(agenda: Agenda) -> str:

@@ -229,3 +229,16 @@ def test_proposal_is_accepted_without_opening_a_menu():
     blocks = agendas.listing(make_agenda(41), offset=40).content()["blocks"]
 
     assert agendas.ACCEPT in [element["action_id"] for _, element in elements(blocks)]
+
+
+@pytest.mark.parametrize("is_full", [True, False])
+@pytest.mark.parametrize("view", [agendas.listing, agendas.posted])
+def test_only_readers_of_the_actions_are_offered_the_rest(view, is_full):
+    actions = tuple(ActionItem(number=n, title=f"Task {n}") for n in range(1, 7))
+    business = OpenBusiness(actions=actions, today=NOW.date())
+    standing = standing_items(make_meeting(), business)
+
+    post = view(make_agenda(standing=standing, is_full=is_full))
+
+    assert_safe(post)
+    assert ("All open actions" in json.dumps(post.content())) is is_full
