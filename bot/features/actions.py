@@ -348,6 +348,9 @@ FEATURE = Feature(
         MessageKind.ACTIONS_CARRIED: renderer(
             action_queries.load_escalation, action_reminders.carried_over
         ),
+        MessageKind.ACTIONS_TO_MOVE: renderer(
+            action_queries.load_due_on_old_day, action_reminders.to_move
+        ),
         MessageKind.ACTIONS_TO_ASSIGN: renderer(
             action_queries.load_unowned, action_reminders.to_assign
         ),

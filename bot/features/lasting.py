@@ -165,6 +165,11 @@ LASTING: Mapping[MessageKind, Lasting] = {
     MessageKind.ACTIONS_DUE_REMINDER: _DUE,
     MessageKind.ACTION_NUDGE: _DUE,
     MessageKind.ACTIONS_CARRIED: replace(_ACTIONS, also=("action", "meeting")),
+    MessageKind.ACTIONS_TO_MOVE: replace(
+        _ACTIONS,
+        also=("action", "meeting"),
+        outcome="There are no more due dates to move.",
+    ),
     MessageKind.ACTIONS_TO_ASSIGN: replace(_ACTIONS, also=("action", *_MEMBERS)),
     MessageKind.ACTION_DIGEST: Lasting(
         subjects.digest,

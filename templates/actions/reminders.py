@@ -1,13 +1,16 @@
 """Action item reminders. They avoid "tomorrow" because delivery can be late."""
 
+from collections.abc import Sequence
 from datetime import date
 
-from slack_sdk.models.blocks import Block
+from slack_sdk.models.blocks import Block, ButtonElement
 
 from bot.domain.actions import ActionItem, ActionStatus, ActionView
-from bot.domain.actions.lists import EscalatedActions
+from bot.domain.actions.lists import DueDatesToMove, EscalatedActions
+from bot.domain.actions.numbers import MAX_ACTIONS, format_numbers
 from bot.domain.actions.reminders import ActionReminder, DueActions, NewAssignments
 from templates.actions import formatting as action_formatting
+from templates.common.buttons import command_button
 from templates.common.messages import (
     Content,
     Post,
@@ -169,6 +172,33 @@ def to_assign(actions: EscalatedActions) -> Post:
         action_formatting.CANCEL,
         action_formatting.SHOW,
     )
+
+
+def to_move(due_dates: DueDatesToMove) -> Post:
+    """Offer to move due dates to a meeting's new day, one by one or all at once."""
+    day = due_dates.meeting.starts_local.date()
+    total = count(len(due_dates.actions), "open action is", "open actions are")
+    text = (
+        f"{due_dates.meeting.ref} has moved to {long_date(day)}, but {total} still due "
+        f"on {long_date(due_dates.old_day)}. If you move a due date, I'll let the "
+        "owner know."
+    )
+
+    def move(label: str, actions: Sequence[ActionItem]) -> ButtonElement:
+        refs = format_numbers(action.number for action in actions)
+        return command_button(label, f"/action due {refs} {day}", due_dates.sig_id)
+
+    tasks = action_formatting.by_task(due_dates.actions[:MAX_ACTIONS])[:_MAX_ROWS]
+    rows = []
+    for copies in tasks:
+        refs = format_numbers(action.number for action in copies)
+        line = f"*{refs}* {truncate(mrkdwn(copies[0].title), _ESCAPED)}"
+        rows.append(section(line, move("Move", copies)))
+    listed = [action for copies in tasks for action in copies]
+    left = len(due_dates.actions) - len(listed)
+    move_all = move(f"Move all to {long_date(day)}", listed) if tasks[1:] else None
+    more = f"I'll list the other {left} once these have moved." if left else ""
+    return Post.of(text, rows, move_all, more)
 
 
 def _alert(text: str, actions: EscalatedActions, *action_ids: str) -> Post:

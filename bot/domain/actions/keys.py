@@ -55,3 +55,13 @@ class ActionNudgeKey(
     person_id: int
     sender_id: int
     numbers: frozenset[int]
+
+
+class DueDatesToMoveKey(
+    TypedKey, template="meeting:{meeting_id}:due_dates:{old_day}:{sequence}"
+):
+    """Asks whether the actions due on a meeting's old day should move with it."""
+
+    meeting_id: int
+    old_day: date
+    sequence: int

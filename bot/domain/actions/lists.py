@@ -259,3 +259,13 @@ class EscalatedActions:
     actions: Sequence[ActionView]
     today: date
     meeting: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DueDatesToMove:
+    """A meeting that has moved, and the open actions that are due on its old day."""
+
+    sig_id: int
+    meeting: Meeting
+    old_day: date
+    actions: Sequence[ActionItem]

@@ -5,7 +5,7 @@ from collections.abc import Iterable
 
 from bot.domain.common.errors import InvalidInputError
 
-_MAX_ACTIONS = 100
+MAX_ACTIONS = 100
 _DASH = r"[-\u2010-\u2015]"
 _NUMBER = r"0*([1-9][0-9]{0,8})(?!\w|['\u2019]s|\.\d)"
 _TO = rf"\s*(?:to|through|{_DASH})\s*"
@@ -44,9 +44,9 @@ def leading_numbers(text: str) -> tuple[tuple[int, ...], str]:
         if last < first:
             message = f"Put the lower number first: A-{last} to A-{first}."
             raise InvalidInputError({"reference": message})
-        numbers |= dict.fromkeys(range(first, last + 1)[: _MAX_ACTIONS + 1])
-        if len(numbers) > _MAX_ACTIONS:
-            message = f"You can change up to {_MAX_ACTIONS} actions at a time."
+        numbers |= dict.fromkeys(range(first, last + 1)[: MAX_ACTIONS + 1])
+        if len(numbers) > MAX_ACTIONS:
+            message = f"You can change up to {MAX_ACTIONS} actions at a time."
             raise InvalidInputError({"reference": message})
         rest = rest[match.end() :]
         pattern = f"(?:{_AND}){item}"

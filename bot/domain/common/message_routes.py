@@ -103,6 +103,7 @@ SLACK_ONLY = frozenset(
         MessageKind.MEETING_HOLIDAY,
         MessageKind.MEETING_LINK_MISSING,
         MessageKind.ACTIONS_CARRIED,
+        MessageKind.ACTIONS_TO_MOVE,
         MessageKind.ACTIONS_TO_ASSIGN,
         MessageKind.MINUTES_CORRECTION,
         MessageKind.MINUTES_CORRECTED,

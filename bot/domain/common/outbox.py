@@ -121,6 +121,7 @@ class MessageKind(StrEnum):
     ACTION_CHANGED = "action_changed"
     ACTIONS_ASSIGNED = "actions_assigned"
     ACTIONS_CARRIED = "actions_carried"
+    ACTIONS_TO_MOVE = "actions_to_move"
     ACTIONS_TO_ASSIGN = "actions_to_assign"
     ACTION_REMINDER = "action_reminder"
     ACTION_REMINDER_REFRESH = "action_reminder_refresh"

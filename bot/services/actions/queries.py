@@ -4,11 +4,13 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 
 from bot.domain.actions import LINK_FIELDS, ActionItem, ActionView
+from bot.domain.actions.keys import DueDatesToMoveKey
 from bot.domain.actions.lists import (
     ESCALATE_AFTER,
     ActionFilter,
     ActionList,
     ActionStatusFilter,
+    DueDatesToMove,
     EscalatedActions,
     matches,
     parse_filter,
@@ -229,6 +231,23 @@ def load_escalation(
             today=work.today,
         )
     return None
+
+
+@meeting_loader
+def load_due_on_old_day(
+    work: UnitOfWork, meeting: Meeting, message: OutboxMessage
+) -> DueDatesToMove | None:
+    """Return the open actions due on a meeting's old day, unless that has a meeting."""
+    day = DueDatesToMoveKey.parse(message.key).old_day
+    meetings = meeting_rows.all_meetings(work.session, work.sig.id)
+    days = {each.starts_local.date() for each in meetings if not each.is_cancelled}
+    due = action_rows.all_actions(work.session, work.sig.id, due_on=day)
+    actions = [action for action in due if action.is_open]
+    if not actions or day in days or not meeting.is_upcoming:
+        return None
+    return DueDatesToMove(
+        sig_id=work.sig.id, meeting=meeting, old_day=day, actions=actions
+    )
 
 
 @message_loader

@@ -11,6 +11,7 @@ from datetime import timedelta
 from zoneinfo import ZoneInfo
 
 from bot.domain.actions import ActionItem
+from bot.domain.actions.keys import DueDatesToMoveKey
 from bot.domain.actions.lists import ESCALATE_AFTER, to_carry_over, to_report
 from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Role
@@ -23,6 +24,7 @@ from bot.services.meetings import rsvps
 from storage import scheduling as agenda_rows
 from storage.actions import records as action_rows
 from storage.common.database import lock_globally
+from storage.group import members as member_rows
 from storage.meetings import records as meeting_rows
 
 _CHAIRS = (Role.CHAIR, Role.VICE_CHAIR)
@@ -149,6 +151,23 @@ def undo_close(work: UnitOfWork, meeting: Meeting) -> Meeting:
     return replace(
         meeting, status=MeetingStatus.SCHEDULED, ended_at=None, minutes_waived=False
     )
+
+
+def ask_about_due_dates(work: UnitOfWork, old: Meeting, new: Meeting) -> None:
+    """Ask whoever moved a meeting whether the actions due that day should move too.
+
+    A stored due date doesn't say whether it meant the meeting or that very day.
+    """
+    day = old.starts_local.date()
+    if work.actor_id is None or day == new.starts_local.date():
+        return
+    if action_rows.all_actions(work.session, work.sig.id, due_on=day):
+        actor = member_rows.person(work.session, work.actor_id)
+        key = DueDatesToMoveKey(meeting_id=new.id, old_day=day, sequence=new.sequence)
+        kind = MessageKind.ACTIONS_TO_MOVE
+        work.notify_user(
+            actor, kind, new.id, key=str(key), until=_EXPIRES_AFTER, at_once=True
+        )
 
 
 def reported_actions(

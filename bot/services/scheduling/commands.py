@@ -262,6 +262,9 @@ def save_change(
     The incremented sequence makes calendars accept the change (RFC 5546, 2.1.4).
     """
     bumped = replace(meeting, sequence=meeting.sequence + 1)
+    if kind is MessageKind.MEETING_MOVED:
+        (stored,) = meeting_rows.all_meetings(work.session, work.sig.id, id=meeting.id)
+        carryover.ask_about_due_dates(work, stored, bumped)
     saved = meeting_rows.change(work.session, work.sig.id, bumped)
     work.audit(kind.value.removeprefix("meeting_"), "meeting", saved.id)
     if announce:

@@ -180,6 +180,7 @@ def _apply_rule(work: UnitOfWork, plan: SeriesChange, *, reason: str) -> None:
         saved = meeting_rows.change(session, sig_id, moved)
         meeting_notifications.announce_with_series(work, saved, announcement=notice)
         meeting_reminders.replan(work, [saved.number])
+        carryover.ask_about_due_dates(work, meeting, saved)
     for meeting, occurrence in plan.pairs:
         # An unchanged meeting still uses up its occurrence.
         if occurrence and meeting in plan.unchanged:

@@ -12,6 +12,7 @@ from bot.domain.actions.keys import (
     ActionReminderKey,
     DigestKey,
     DueByMeetingKey,
+    DueDatesToMoveKey,
 )
 from bot.domain.actions.rules import ActionChange
 from bot.domain.actions.statements import ReplacedBy
@@ -67,6 +68,9 @@ KEYS = {
     "greeting:T1:C2": GreetingKey(team_id="T1", channel_id="C2"),
     "due:1:2026-12-15:10": DueByMeetingKey(
         sig_id=1, day=date(2026, 12, 15), person_id=10
+    ),
+    "meeting:3:due_dates:2026-12-15:1": DueDatesToMoveKey(
+        meeting_id=3, old_day=date(2026, 12, 15), sequence=1
     ),
     "nudge:1:2026-12-15:10:2:7": ActionNudgeKey(
         sig_id=1,

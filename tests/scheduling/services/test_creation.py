@@ -9,6 +9,7 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 from sqlmodel import select
 
+from bot.domain.actions import ActionItem
 from bot.domain.common.errors import InvalidInputError, NotAllowedError
 from bot.domain.common.form_input import FormReader
 from bot.domain.common.outbox import MessageKind
@@ -20,11 +21,13 @@ from bot.domain.meetings.recurrence import OnHoliday
 from bot.domain.meetings.views import MeetingFilter
 from bot.domain.scheduling.planning import SeriesScope, read_schedule
 from bot.domain.scheduling.views import HolidayChoice
+from bot.services.group.unit_of_work import UnitOfWork
 from bot.services.meetings import queries as meeting_queries
 from bot.services.meetings.calendars import announced_at
 from bot.services.scheduling import commands as scheduling_commands
 from bot.services.scheduling import creation
 from bot.services.scheduling import series as series_service
+from storage.actions import records as action_rows
 from storage.common.database import open_database
 from storage.group import clusters, sigs
 from storage.meetings import records as meetings
@@ -437,6 +440,31 @@ def test_holiday_choice_is_applied_once(sqlite_database, choice, status, day):
     assert meeting.occurs_on == date(2021, 5, 1)
     assert meeting.sequence == (choice is not HolidayChoice.KEEP)
     assert result.meeting.starts_at == meeting.starts_at
+
+
+@pytest.mark.essential
+@pytest.mark.parametrize("has_actor", [True, False])
+def test_whoever_moves_a_meeting_is_asked_about_due_dates(sqlite_database, has_actor):
+    sig = add_group(sqlite_database)
+    chair = add_caller(sqlite_database, sig, Role.CHAIR)
+    on_may_day(sqlite_database, chair, OnHoliday.ASK)
+    meeting = all_meetings(sqlite_database, sig)[0]
+    with sqlite_database.begin() as session:
+        action = ActionItem(number=0, title="Book a room", due_on=date(2021, 5, 1))
+        action_rows.add(session, sig.id, action)
+        if not has_actor:
+            work = UnitOfWork(session=session, sig=sig, now=clock())
+            scheduling_commands.move(work, meeting, meeting.starts_at + timedelta(2))
+
+    scheduling_commands.resolve_holiday(
+        sqlite_database,
+        clock,
+        caller=chair,
+        number=1,
+        choice=HolidayChoice.NEXT_WORKING_DAY,
+    )
+
+    assert kinds(sqlite_database).count(MessageKind.ACTIONS_TO_MOVE) == has_actor
 
 
 def test_series_that_starts_much_later_is_announced_on_its_own(database, chair):

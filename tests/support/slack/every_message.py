@@ -183,6 +183,16 @@ def _action_reminder(kind: MessageKind) -> MessageFactory:
     return build
 
 
+def _due_dates_key(scene: Scene) -> str:
+    """Add an action that is due on a day without a meeting, and return the key."""
+    day = TODAY + timedelta(days=400)
+    with scene.database.begin() as session:
+        if not actions.by_source(session, scene.sig.id, "moved"):
+            new = ActionItem(number=0, title=scene.mark("Print flyers"), due_on=day)
+            actions.add(session, scene.sig.id, new, source="moved")
+    return f"meeting:{scene.ids.coming_id}:due_dates:{day}:1"
+
+
 def _change_notice(kind: MessageKind, name: str, sequence: int) -> MessageFactory:
     """Return a factory for a notice about a meeting changed that many times."""
 
@@ -392,6 +402,9 @@ _MESSAGES: dict[MessageKind, MessageFactory] = {
     ),
     K.ACTIONS_CARRIED: _message(
         K.ACTIONS_CARRIED, _meeting_id("circulated_meeting"), to="chair"
+    ),
+    K.ACTIONS_TO_MOVE: _message(
+        K.ACTIONS_TO_MOVE, "coming_id", to="chair", key=_due_dates_key
     ),
     K.ACTIONS_TO_ASSIGN: _message(K.ACTIONS_TO_ASSIGN, _group_id, to="chair"),
     K.ACTION_REMINDER: _action_reminder(K.ACTION_REMINDER),
