@@ -23,6 +23,7 @@ _RECEIVED = any_of(rf"""rec(?:ei|ie)ved, arrived, c[ao]me in, delivered, handed 
 _PUBLISHED = any_of(f"published, live, online, uploaded, posted, {_IS}up(?! to| for)")
 _SENT = any_of(rf"""sent, circulated, distributed, shared, submitted, e?mailed,
     (?:went|gone) (?:out|round|around|off|in), {_IS}out(?! of| for)""")
+_COLLECTS = "get collect gather obtain request"
 # By a task's verb, what else shows that it is done. A finished text is not yet sent.
 _RESULTS = {
     "write draft prepare make create set build design compile produce draw put": (
@@ -32,14 +33,24 @@ _RESULTS = {
         f"{_SENT}|{_RECEIVED}"
     ),
     "publish upload post launch": f"{_PUBLISHED}|launched|{_IS}out",
-    "get collect gather obtain request": f"{_FINISHED}|got|collected|{_RECEIVED}",
+    _COLLECTS: f"{_FINISHED}|got|collected|{_RECEIVED}",
     "book reserve secure fix schedule arrange confirm find": (
         f"{_FINISHED}|booked|reserved|secured|confirmed|fixed"
     ),
     "hold run host organise organize": f"{_FINISHED}|held|ran|(?:took|taken) place",
-    "talk speak meet contact call approach": "talked|spoken?|met|contacted|called",
+    "talk speak meet contact call approach": "talked|spoken?|met|contacted",
 }
-_GIVEN_UP = any_of("""dropped, drop, scrapp?(?:ed)?, abandoned, shelved, binned,
+_MONTH = f"(?:{'|'.join(month_abbr[1:]).lower()})"
+# With one of these, a result is still to come, or isn't the one that was wanted.
+_FALLS_SHORT = any_of(rf"""(?:ready|live|(?:is|are) {vocabulary.PARTICIPLE})
+    (?:on|in) (?:{_MONTH}\w*|\d+\w*|\w+day), in \w+ (?:days|weeks), (?:is|are) held,
+    (?:webinar|meeting|workshop|event|session)\W+(?:is )?online,
+    by (?:another|others?|someone)""")
+_FOR_COMMENTS = "for (?:comments?|review|feedback|approval)"
+# Without these before it, a speaker may have cancelled or a price dropped.
+_PASSIVE = r"(?:^|(?<=^ )|(?<=is )|(?<=was )|(?<=are )|(?<=were )|(?<=been )|(?<=we ))"
+_GIVEN_UP = any_of(rf"""{_PASSIVE}dropped, drop(?!.* from), scrapp?(?:ed)?, abandoned,
+    shelved, binned,
     (?:no longer|not) (?:needed|required|relevant|necessary)(?: any ?more)?""")
 # A meeting or a booking that is cancelled has to be arranged again.
 _ARRANGES = "meet visit call hold run host organise organize book reserve arrange find"
@@ -50,8 +61,8 @@ _AUXILIARIES = re.compile(
     r"|a?round|(?:last|this) (?:week|month|\w+day))\b"
 )
 _DAY = re.compile(
-    rf"(?i)\b(?:on |since )?(?:\d\d?(?:st|nd|rd|th)? (?:{'|'.join(month_abbr[1:])})\w*"
-    r"|\d\d?[./] ?\d\d?\.?|(?:mon|tues|wednes|thurs|fri)day)"
+    rf"(?i)\b(?:on |since )?(?:\d\d?(?:st|nd|rd|th)? (?:{_MONTH})\w*"
+    rf"|(?<=since ){_MONTH}\w*|\d\d?[./] ?\d\d?\.?|(?:mon|tues|wednes|thurs|fri)day)"
 )
 _BREAK = re.compile(
     r"[,;:.!()]| [-\u2013>]+ | and (?=\w+ \w|\w+ed\b)| so | which | because "
@@ -76,10 +87,11 @@ def results_of(task: str) -> str:
 
 def states_result(sentence: str, task: str) -> bool:
     """Whether a sentence is like "The page is live" or "Anna booked the room"."""
-    said = stems(sentence)
-    names_verb = stems(_verb_of(task)) <= said
-    first_step = stems(task.partition(" ")[0]) - stems(last_step(task))
-    if first_step & said and not (names_verb or mentions(_past_of(task), sentence)):
+    names_verb = stems(_verb_of(task)) <= stems(sentence)
+    if mentions(_FALLS_SHORT, sentence):
+        return False
+    has_verb = names_verb or mentions(_past_of(task), sentence)
+    if not has_verb and _is_only_a_stage(sentence, task):
         return False
     words = results_of(task)
     if names_verb or _FINISHED_AFTER_LABEL.search(sentence):
@@ -90,11 +102,21 @@ def states_result(sentence: str, task: str) -> bool:
 def states_drop(sentence: str, task: str) -> bool:
     """Whether a sentence is like "The list is not needed" or "Flyer: scrapped"."""
     is_arranged = _verb_of(task) in set_of(_ARRANGES)
-    cancelled = "cancel" if is_arranged else "cancel(?:l?ed)?"
+    cancelled = "cancel" if is_arranged else f"cancel|{_PASSIVE}cancell?ed"
     objects = _objects(f"{_GIVEN_UP}|{cancelled}", sentence, task)
     # A reason that names the task lets the rest use any one of its words.
     is_named = bool(stems(sentence) & main_stems(task))
     return is_named and any(stems(each) <= stems(task) for each in objects)
+
+
+def _is_only_a_stage(sentence: str, task: str) -> bool:
+    """Whether it is about a first step, a round of comments or one contribution."""
+    first_step = stems(task.partition(" ")[0]) - stems(last_step(task))
+    if first_step & stems(sentence):
+        return True
+    if _verb_of(task) in set_of(_COLLECTS):
+        return bool(re.search(r" from [A-ZÀ-Þ]", sentence))
+    return mentions(_FOR_COMMENTS, sentence) and not mentions("draft", task)
 
 
 def _verb_of(task: str) -> str:
@@ -122,8 +144,8 @@ def _objects(words: str, sentence: str, task: str) -> Iterator[str]:
     for at, clause in enumerate(clauses):
         for verb in verbs.finditer(clause):
             for phrase in _phrases_around(verb, clauses[:at], task):
-                if _head(phrase, task) and not _has_other_topic(phrase, task):
-                    yield _head(phrase, task)
+                if _head(phrase) and not _has_other_topic(phrase, task):
+                    yield _head(phrase)
 
 
 def _phrases_around(
@@ -134,27 +156,34 @@ def _phrases_around(
     after = _AUXILIARIES.sub("", verb.string[verb.end() :])
     if re.search(r"(?i)\b(?:the|an?) $", before):  # "the updated list"
         return
-    if _head(before, task):
-        if not _head(after, task):
-            yield before
-    elif _head(after, task):
-        yield after
+    is_by_member = not _head(before) or _is_person(before, task)
+    if _head(after):
+        # "Anna got a quote" is only one of the quotes.
+        is_one_of = re.match(" +an? ", after) and not mentions("an?", task)
+        if is_by_member and not is_one_of:
+            yield after
+    elif is_by_member and re.match(r" (?:to|with) ", after) and before.strip():
+        yield after.strip().partition(" ")[2]  # "Jo spoke to the bank"
+    elif _head(before) and not (is_by_member and mentions("it|them|all", after)):
+        yield before
     else:
-        if re.match(r" (?:to|with) ", after):  # "Jo spoke to the bank"
-            yield after.strip().partition(" ")[2]
-        named = [each for each in earlier if _head(each, task)]
+        named = [each for each in earlier if _head(each) and not _is_person(each, task)]
         yield from named[-1:]
         if mentions("it|them|this|done", verb.string):
             yield from named[:1]
 
 
-def _head(phrase: str, task: str) -> str:
-    """Return a phrase up to its first preposition; nothing for a person or pronoun."""
+def _head(phrase: str) -> str:
+    """Return a phrase up to its first preposition, without pronouns."""
     head = re.split(f"{PREPOSITION.pattern}| by ", f" {phrase} ")[0]
     words = _PRONOUNS.sub("", head).strip()
+    return words if stems(words) else ""
+
+
+def _is_person(phrase: str, task: str) -> bool:
+    words = _head(phrase)
     is_name = _NAME.fullmatch(words) and words.lower() not in vocabulary.NOT_NAMES
-    is_person = is_name and stems(words).isdisjoint(stems(task))
-    return "" if is_person or not stems(words) else words
+    return bool(is_name) and stems(words).isdisjoint(stems(task))
 
 
 def _has_other_topic(phrase: str, task: str) -> bool:

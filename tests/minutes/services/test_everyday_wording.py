@@ -315,10 +315,15 @@ def test_date_in_a_paragraph_that_goes_on_to_other_things(group):
     assert str(draft_of(group, text).stated_on) == "2027-02-12"
 
 
-def test_earlier_decision_is_not_ticked(group):
-    draft = draft_of(group, "Last year few came, so we decided to meet online.")
-
-    assert not any(item.selected for item in draft.items)
+def test_earlier_decision_or_outing_is_not_ticked(group):
+    for text in (
+        "Last year few came, so we decided to meet online.",
+        "In our cluster, we decided to use Teams.",
+        "As you know, we decided to meet online.",
+        "We are going with Piet to Brussels.",
+        "We went for lunch.",
+    ):
+        assert not any(item.selected for item in draft_of(group, text).items), text
 
 
 def test_bare_agreement_gets_its_agenda_item(group):

@@ -23,7 +23,8 @@ _TENTATIVE = frozenset({"can", "could", "would"})
 _OPENING = (
     r"(?:[^:.]{1,80}: )?"
     r"(?:(?:after|following|finally|ultimately|in the end)[^,]{0,60}?,? "
-    r"|(?P<reason>(?:.{1,200}?,? (?:so|and)|.{1,200}?,|so|together) )(?=we\b))?"
+    r"|(?P<reason>.{1,200}?,? (?:so|and) |so |together "
+    r"|(?:on|about|for|given|concerning|regarding) [^,]{1,60}, )(?=we\b))?"
 )
 _MEANWHILE = (
     r"(?:['\u2019]ve| has| have| also| then| unanimously| ultimately| therefore| all"
@@ -34,8 +35,7 @@ _GROUP_DECIDES = (
     rf"(?: (?:\w+ed|went) .{{1,300}}? and)?{_MEANWHILE} "
     r"(?:(?P<firm>(?:decided|resolved|voted|took the decision)"
     r" (?:to|not|that|on|against|for)"
-    r"|approved|adopted|(?:settled|landed) on|chosen?|opted|picked(?! up)"
-    r"|went (?:for|with)(?! \w+ to ))"
+    r"|approved|adopted|settled on|chosen?|opted)"
     r"|agree[ds]? (?:(?P<to>to|not to)|that|on)|(?<=we )agreed) (?P<rest>.+)"
 )
 _IMPERSONAL = (
@@ -45,8 +45,9 @@ _IMPERSONAL = (
     r"(?: \S+){0,6}"
     r" (?:was|were) (?:\w+ and )?(?:approved|adopted|authorised)(?! by| at| in| last)"
     rf"|(?:suggested|proposed) .{{1,200}}? and {vocabulary.GROUP} agreed(?=\.?$)"
-    r"|(?:^|so |, )we(?:(?:'ll| will)? go|(?:'re| are) going) (?:for|with)"
-    r"|^(?:going|went) with|^from now on(?=,? (?:we|the|all|our|meetings)\b)"
+    r"|(?:^|so )we(?:'ll| will)? go (?:for|with)"
+    r"|(?:^|(?:^|so |, )we(?:'re| are) )going with(?!.* to )"
+    r"|^from now on(?=,? (?:we|all|meetings)\b)"
     r"|^also agreed(?= that| to)"
     rf"|^(?:so )?(?:agreed|decided)(?= (?:that|we|on) (?!.*\b{vocabulary.OPINION}\b))"
     r"|(?<=\w - )(?:approved|agreed)(?=\.?$)"

@@ -1,5 +1,6 @@
 """Apply what notes report about the open actions, and ask where that is unclear."""
 
+import html
 import re
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import replace
@@ -140,12 +141,20 @@ def _reopenings(
     """Reopen what these minutes have closed, if its report now says otherwise."""
     closed = {each.action for each in history.own if each.closes}
     closed -= _stated_numbers(draft)
-    corrected = [
+    unfinished = [
         each
         for each in reports
         if closed.issuperset(each.action.numbers)
         if each.progress is Progress.OPEN and is_unfinished(each.text)
     ]
+    if not unfinished:
+        return []
+    # What the chair ticked without any report stays closed.
+    removed = html.unescape("\n".join(each.before for each in draft.changes))
+    actions = [each.action for each in unfinished]
+    old = find_reports(removed, actions, (), key_of)
+    misreported = [each.action for each in old if each.progress in _FINISHED | _DROPPED]
+    corrected = [each for each in unfinished if each.action in misreported]
     changes = _changes(work, draft, corrected, key_of)
     changed = {item.numbers for item in changes}
     rows = [
