@@ -3,6 +3,7 @@
 import re
 
 from bot.domain.actions.numbers import format_numbers
+from bot.domain.common.text import series
 from bot.intents import own_actions
 from bot.intents.catalogue import OFF_TOPIC, UNCLEAR, WAITING, Catalogue
 from bot.intents.choices import Choice, Invocation, Recognition, choice_for
@@ -52,10 +53,19 @@ _DECISION = (
     r"|(?:the|our|that|this) (?P<before>(?:[\w-]+ ){,3}?)decision"
     r"(?: (?:about|on|regarding|concerning|of|to|that) (?P<after>[^,.:;?!]+?))?)"
 )
+_POLITELY = (
+    r"(?i)(?:(?:sorry|please|(?:can|could) (?:you|we|I)|how (?:do|can) I"
+    r"|(?:I|we)(?: want| need| would like|.d like) to),? )*"
+)
+_ACTIONS_TO_CANCEL = re.compile(
+    rf"{_POLITELY}(?:delete|remove|cancel|drop|scrap|get rid of) (?:the|my|both)"
+    r"(?P<before>(?: (?!(?:from|for|of|on|in)\b)[\w-]+){,6}?)"
+    r" (?:task|action(?: item| point)?)(?P<plural>s)?"
+    r"(?: (?:about|on|for|to) (?P<after>[^,.:;?!]+))?(?:$|[,.:;?!]| please)"
+)
 _DECISION_CORRECTIONS = (
     re.compile(
-        r"(?i)(?:(?:sorry|please|(?:can|could) (?:you|we|I)|how (?:do|can) I"
-        r"|(?:I|we)(?: want| need| would like|.d like) to),? )*"
+        rf"{_POLITELY}"
         r"(?:change|correct|fix|edit|reword|amend|update|delete|remove|withdraw|cancel)"
         rf" {_DECISION}(?:$|[,.:;?!]| (?:to|please|(?:from|in) the minutes)\b)"
     ),
@@ -88,6 +98,34 @@ def recognise_mistaken_decision(
         ("/decision show", refs[0]) if len(refs) == 1 else ("/decision list", "")
     )
     return Recognition(name, [choice_for(name, ref, catalogue, context)])
+
+
+def recognise_actions_to_cancel(
+    line: str, catalogue: Catalogue, context: Context
+) -> Recognition | None:
+    """Offer to cancel the actions named by their words, or else list the open ones."""
+    request = _ACTIONS_TO_CANCEL.match(line)
+    words = f"{request['before']} {request['after'] or ''}".strip() if request else ""
+    if not (request and words) or "/action" not in catalogue.commands:
+        return None
+    # The managed actions include the user's own, with one copy of each shared task.
+    titles = context.managed_actions or context.own_actions
+    topics = words.split(" and ") if request["plural"] else [words]
+    found = [sharing_most_words(topic, titles) for topic in topics]
+    if any(len(refs) != 1 for refs in found):
+        name = "/action list"
+        return Recognition(name, [choice_for(name, "", catalogue, context)])
+    named = {ref: titles[ref] for (ref,) in found}
+    numbers = (n for ref in named for n in context.copies.get(ref, [int(ref[2:])]))
+    refs = format_numbers(numbers)
+    reason = line[request.end() :].strip(" .!?").removeprefix("please")
+    invocation = Invocation(
+        "/action", f"cancel {refs} {reason}".strip(), asks_first=True
+    )
+    quoted = series([f"“{title}”" for title in named.values()])
+    return Recognition(
+        "/action cancel", [Choice(invocation, f"Cancel {refs} ({quoted})")]
+    )
 
 
 def recognise_own_action(

@@ -12,6 +12,7 @@ from bot.intents.context import Context
 from bot.intents.invitations import recognise_member_by_email
 from bot.intents.named_records import (
     for_all_copies,
+    recognise_actions_to_cancel,
     recognise_mistaken_decision,
     recognise_named_action,
     recognise_named_record,
@@ -133,7 +134,8 @@ def recognise(
     recognition = recognise_member_by_email(line, recognition, catalogue) or recognition
     if context and not REFERENCE.search(line):
         recognition = (
-            recognise_own_action(line, recognition, catalogue, context)
+            recognise_actions_to_cancel(line, catalogue, context)
+            or recognise_own_action(line, recognition, catalogue, context)
             or recognise_named_action(line, recognition, catalogue, context)
             or recognise_named_record(line, recognition, catalogue, context)
             or _promised_action(line, recognition, catalogue)

@@ -46,7 +46,7 @@ _ATTENDANCE = re.compile(
     rf"(?s)\A### (?:{places.ATTENDANCE}|Present)\n\n(.*?)(?=\n### |\Z)"
 )
 _STRUCK = re.compile(r"&#126;&#126;(\S[^|\n]{0,2000}?)&#126;&#126;")
-_LINE_END = re.compile(r"(?m)\. (?=[A-Z])| \||\s*(?:<br ?/?>|\\)?$")
+_LINE_END = re.compile(r"(?m)\. (?=[A-Z])|(?<=[?!]) (?=[A-Z])| \||\s*(?:<br ?/?>|\\)?$")
 
 
 def pdf_file(record: MinutesSource, design: GroupDesign) -> OutgoingFile:

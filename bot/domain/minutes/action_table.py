@@ -7,6 +7,7 @@ from dataclasses import replace
 from bot.domain.actions import ALL_CLUSTERS, ActionItem, ActionStatus
 from bot.domain.actions.statements import (
     ActionCancelReason,
+    Statement,
     compute_action,
     full_text,
     in_force,
@@ -111,7 +112,7 @@ def _row(
     return ActionRow(
         numbers=numbers,
         text=full_text(action),
-        owner=owner or next((each.owner_text for each in said), ""),
+        owner=owner or _written_owner(action, said, history),
         due=action.due_on,
         status=_status(copies, names),
         written=frozenset(each.read_text for each in said if each.read_text),
@@ -119,6 +120,20 @@ def _row(
         is_assigned=any("owners" in each.fields for each in said),
         evidence=(action.evidence or "") if action.status is ActionStatus.DONE else "",
     )
+
+
+def _written_owner(
+    action: ActionItem, said: Sequence[Statement], history: History
+) -> str:
+    """Return the name that these minutes, or else earlier ones, give an outsider."""
+    earlier = [
+        each
+        for each in in_force(history.by_action[action.number])
+        if each.at < history.blank.at and (each.owner_text or "owners" in each.fields)
+    ]
+    unassigned = [each for each in earlier[-1:] if not owners_of(each)]
+    names = (each.owner_text for each in (*said[:1], *unassigned))
+    return next(filter(None, names), "")
 
 
 def _unknown_owners(action: ActionItem, history: History) -> list[str]:

@@ -19,6 +19,7 @@ _SOME = (
     r"others?|rest|missing|some|most|half|not|waiting|\d+ ?(?:of|out of|/) ?\d(?![\d/])"
 )
 _PENDING = rf"not|ongoing|in progress|yet|still|waiting|follows|to follow|{CHANGE}"
+_PARTIAL = r"^(?:part(?:ly|ially)|half|nearly|almost) \w+"
 _RESULT = r"\w\w+ed|sent|made|held|met|got|paid|found|written|ready|online|ok|yes"
 _NAMES_AFTER_STATUS = re.compile(r"\w+(?: by| for)?\W+(?!All\b)[A-ZÀ-Þ]")
 _DONE_EXCEPT = re.compile(r"(?i)done,? (?:(?:by |for )?all )?except (?:for )?([^?]+)")
@@ -74,7 +75,7 @@ def with_status_question(
         )
     named = _clusters_in(written, index) if is_shared else ()
     is_clear = _is_clear(item, action)
-    is_clear |= not is_shared and mentions("^part(?:ly|ially) done", action.remark)
+    is_clear |= not is_shared and mentions(_PARTIAL, action.remark)
     if is_shared and item.closed_for:
         is_clear = not item.is_unread or _is_whole_list(action.remark, index)
     elif is_shared and item.is_done and not item.is_cancelled:

@@ -71,7 +71,8 @@ _BREAK = re.compile(
 _FINISHED_AFTER_LABEL = re.compile(rf"(?i)(?::| -) (?:{_FINISHED})")
 _NAME = re.compile(r"[A-ZÀ-Þ]\w*(?: +[A-ZÀ-Þ]\w*)?")
 _PRONOUNS = re.compile(
-    r"(?i)\b(?:I|we|s?he|they|it|them|this|that|my|all(?: \d+(?= *$))?|and|the)\b"
+    r"(?i)\b(?:I|we|s?he|they|it|them|this|that|my|all(?: \d+(?= *$))?|and|the"
+    r"|(?:two|three|four|[2-4])(?= quotes| offers))\b"
 )
 # One shared word may be chance, as in "Budget: the chapter is finished".
 _CLEAR_MATCH = 2
@@ -156,14 +157,15 @@ def _phrases_around(
     after = _AUXILIARIES.sub("", verb.string[verb.end() :])
     if re.search(r"(?i)\b(?:the|an?) $", before):  # "the updated list"
         return
+    preposition, _, rest = after.strip().partition(" ")
     is_by_member = not _head(before) or _is_person(before, task)
     if _head(after):
         # "Anna got a quote" is only one of the quotes.
         is_one_of = re.match(" +an? ", after) and not mentions("an?", task)
         if is_by_member and not is_one_of:
             yield after
-    elif is_by_member and re.match(r" (?:to|with) ", after) and before.strip():
-        yield after.strip().partition(" ")[2]  # "Jo spoke to the bank"
+    elif is_by_member and before.strip() and preposition in {"to", "with", "into"}:
+        yield rest  # "Jo spoke to the bank"
     elif _head(before) and not (is_by_member and mentions("it|them|all", after)):
         yield before
     else:

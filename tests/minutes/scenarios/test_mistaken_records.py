@@ -192,3 +192,11 @@ def test_two_mistaken_actions_are_cancelled_together(group):
 
     group.slack.wait_until(lambda: not any(each.is_open for each in group.actions()))
     assert {each.reason for each in group.actions()} == {"not real actions"}
+
+
+def test_mistaken_actions_are_cancelled_by_their_words(group):
+    text = "delete the tasks about the room and the fee, they were saved by mistake"
+
+    group.chair.press(ask(group, text, "“Book a room” and “Collect the fee”"), "Yes")
+
+    group.slack.wait_until(lambda: not any(each.is_open for each in group.actions()))

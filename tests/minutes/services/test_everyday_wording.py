@@ -405,3 +405,12 @@ def test_corrected_report_leaves_the_owners_own_closure(group):
     group.save(2, "Present: Anna\n\nThe one-pager is not done yet.")
 
     assert group.statuses()[1] == "done"
+
+
+def test_attendees_who_were_there_with_the_writer(group):
+    for text in (
+        "Thanks for coming. Anna and Filip were there with me, Piet sent apologies.",
+        "Anna and Filip were here, Piet sent apologies.",
+    ):
+        attendance = draft_of(group, text).attendance
+        assert ("ee" in attendance.present, attendance.apologies) == (True, ("pt",))

@@ -2,7 +2,10 @@
 
 import pytest
 
+from bot.services.actions import commands as actions
+
 from support.meetings.monthly_minutes import after_first_minutes
+from support.meetings.saved_notes import NAMES
 
 pytestmark = pytest.mark.extended
 
@@ -100,3 +103,21 @@ def test_recap_without_bullets_is_printed_in_paragraphs(group):
     )
 
     assert "They rose.\n\nVisit: It is far.\n\n### Other news\n" in text
+
+
+def test_number_of_a_request_stays_with_its_question(group):
+    text = printed(group, "Piet, could you order lunch? I'll write to the insurers.")
+
+    assert "lunch? (A-2) I" in text
+
+
+def test_owner_who_is_not_in_the_group_is_named_in_later_minutes(group):
+    group.save(2, "Action: Filip to send the logo")
+    group.save(3, "We met.")
+    assert "| Send the logo | Filip |" in group.printed(3)
+
+    group.do(actions.assign, number=2, text="Piet Sousa", names=NAMES)
+    group.save(4, "We met.")
+
+    assert "| Send the logo | Filip |" in group.printed(3)
+    assert "| Send the logo | Lisbon Health Cluster |" in group.printed(4)

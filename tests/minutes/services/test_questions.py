@@ -300,3 +300,12 @@ def test_me_in_a_template_is_its_sender(group):
     assert not is_asked(view)
     first, *_, new = group.actions()
     assert (owner_of(first), owner_of(new)) == ("Zora Quill", "Zora Quill")
+
+
+@pytest.mark.parametrize("status", ["half written", "half done", "nearly ready"])
+def test_partial_progress_is_no_question(group, status):
+    view = group.preview(2, write(group.template(2), "A-1", 4, status))
+    group.confirm(view)
+
+    assert not is_asked(view)
+    assert group.statuses()[0] == "open"

@@ -824,3 +824,27 @@ def test_actions_that_may_have_to_stay_are_not_cancelled(text):
 )
 def test_digest_leads_to_its_settings(text):
     assert outcome(text) == "/action reminders"
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("please remove the photos task", "/action cancel A-1"),
+        ("get rid of the action to order badges", "/action cancel A-2"),
+        ("delete the tasks about photos and badges, oops", "cancel A-1 to A-2 oops"),
+        ("delete the logos task", "/action cancel A-4 to A-6"),
+        ("cancel the tasks about the photos and the van", "/action list"),
+    ],
+)
+def test_actions_to_cancel_are_found_by_their_words(text, expected):
+    titles = {"A-1": "Take photos", "A-2": "Order badges", "A-4": "Send the logos"}
+    context = replace(CONTEXT, managed_actions=titles, copies={"A-4": [4, 5, 6]})
+
+    (choice,) = recognise(text, ALL_COMMANDS, context).choices
+
+    assert choice.invocation.line.endswith(expected)
+    assert choice.invocation.asks_first == ("cancel" in expected)
+
+
+def test_removing_part_of_an_action_does_not_cancel_it():
+    assert "cancel" not in outcome("remove the due date for the newsletter task")

@@ -157,7 +157,7 @@ PRESENT_WERE = _any("""(?:[a-z]+ ){0,2}(?:present|attending|in attendance)
     estuvieron presentes, sont presente?s, .{0,200}con (?:la )?asistencia de,
     anwesend sind, aanwezig zijn,
     the following (?:[a-z]+ ){0,4}(?:were present|attended)[^:.]{0,60}(?=:)""")
-WERE_PRESENT = _any("""(?:were |was )?(?:present|there|in attendance), came,
+WERE_PRESENT = _any("""(?:were |was )?(?:present|t?here|in attendance), came,
     (?:attended|took part|joined)(?:(?: in)? the (?:meeting|call))?, joined (?:me|us),
     (?:dial+ed|called) in,
     etaient presente?s, waren (?:anwesend|dabei|aanwezig), nahmen teil, asistieron""")

@@ -48,7 +48,8 @@ _REASON = (
 _WERE_ABSENT = vocabulary.WERE_ABSENT + _REASON
 _HOW_OR_WHEN = (
     r"(?: (?:today|this (?:morning|afternoon|time)|online|remotely|in person|too|late"
-    r"|as well|(?:via|by|on) (?:phone|teams|zoom|video)|(?<=ed in )from \w+)){,2}"
+    r"|as well|with (?:me|us)|(?:via|by|on) (?:phone|teams|zoom|video)"
+    r"|(?<=ed in )from \w+)){,2}"
 )
 _WERE_PRESENT = f"(?:also )?{vocabulary.WERE_PRESENT}{_HOW_OR_WHEN}"
 _THEN_PRESENT = f"{_NEXT_CLAUSE}[^;]+? {_WERE_PRESENT}"
@@ -325,7 +326,7 @@ def _parse_sentence(sentence: str) -> Iterator[tuple[NotesSection, Attendee]]:
             if source == _NAMES_THEN_ABSENT:
                 names = _EARLIER_CLAUSE.sub("", names)
             people = parse_list(names)
-            with_me = pattern(rf" joined me|.*{_AND_ME}\.?$")
+            with_me = pattern(rf" joined me|.* with me\b|.*{_AND_ME}\.?$")
             is_present = section is NotesSection.PRESENT
             if people and is_present and with_me.match(folded, match.end(1)):
                 people.append(Attendee("me"))
