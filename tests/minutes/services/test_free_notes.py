@@ -51,7 +51,7 @@ LIMITS_AS_TICKED = {
     "done": 47,
     "task": 25,
     "new date": 22,
-    "decision": 21,
+    "decision": 22,
     "dropped": 14,
     "extra": 5,
     "new owner": 4,
