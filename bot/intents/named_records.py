@@ -17,6 +17,7 @@ from bot.intents.context import Context
 from bot.intents.titles import (
     NamedAction,
     find_answer,
+    find_mentioned,
     find_named,
     find_quoted,
     sharing_most_words,
@@ -170,6 +171,8 @@ def recognise_named_action(
     """Recognise a request that names an action by its title; list any that tie."""
     own = find_named(line, context.own_actions)
     finishable = own or find_named(line, context.managed_actions)
+    if recognition.intent == DONE_BY_TITLE and not finishable:
+        finishable = find_mentioned(line, context.managed_actions)
     single = finishable or find_named(line, context.other_actions)
     named = single or _one_of_several(line, context)
     if named is None:

@@ -9,6 +9,7 @@ from bot.domain.common.folding import fold
 from bot.domain.common.words import STOP_WORDS
 
 _WORD = re.compile(r"\w+")
+_NOUN_OF_VERB = re.compile(r"\w+(?:tion|ison|ysis)s?\b")
 # Enough to tell words apart, and short enough to ignore most endings.
 _STEM = 5
 _MIN_WORD = 3
@@ -51,10 +52,11 @@ def find_named(line: str, titles: Mapping[str, str]) -> NamedAction | None:
 def sharing_most_words(line: str, titles: Mapping[str, str]) -> list[str]:
     """Return the references of the titles that fit best, even if only by one word."""
     asked = _stems(line) - _stems(_COMMON)
+    nouns = _stems(" ".join(_NOUN_OF_VERB.findall(line))) & asked
     scores = {}
     for ref, title in titles.items():
         # Its verb alone doesn't name it: "send the list" isn't "send the logo".
-        if _stems(title.partition(" ")[2] or title) & asked:
+        if _stems(title.partition(" ")[2] or title) & asked or _stems(title) & nouns:
             scores[ref] = len(_stems(title) & asked)
     return [ref for ref, score in scores.items() if score == max(scores.values())]
 

@@ -46,6 +46,7 @@ _ATTENDANCE = re.compile(
     rf"(?s)\A### (?:{places.ATTENDANCE}|Present)\n\n(.*?)(?=\n### |\Z)"
 )
 _STRUCK = re.compile(r"&#126;&#126;(\S[^|\n]{0,2000}?)&#126;&#126;")
+_ONLY_APOLOGIES = re.compile(r"(?<=\n## )Present(?=\n\nApologies: )")
 _LINE_END = re.compile(r"(?m)\. (?=[A-Z])|(?<=[?!]) (?=[A-Z])| \||\s*(?:<br ?/?>|\\)?$")
 
 
@@ -125,8 +126,9 @@ def for_reading(record: MinutesSource) -> str:
     entries = read_entries(body)
     rows = [_with_listed_owner(row, entries) for row in record.action_table]
     printed = with_layout(printable(text), record.meeting)
+    printed = _without_named_guests(printed, record)
     parts = [
-        _ONLY_REFERENCE.sub("", _without_named_guests(printed, record)),
+        _ONLY_REFERENCE.sub("", _ONLY_APOLOGIES.sub(places.ATTENDANCE, printed)),
         final_table(rows, typed, day),
         *_approvals(record, text),
     ]

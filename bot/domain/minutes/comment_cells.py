@@ -16,7 +16,8 @@ from bot.domain.minutes.notes.vocabulary import PARTICIPLE, mentions
 
 # In prose, "she is on leave in May" is more usual than "she will finish in May".
 _NO_DEADLINE = re.compile(
-    rf"\bin (?:{'|'.join(month_name[1:])})\b(?! \d\d?\b)|\blast \w+day"
+    rf"(?<! it )(?<! them )\bin (?:{'|'.join(month_name[1:])})\b(?! \d\d?\b)"
+    r"|\blast \w+day"
 )
 _UNTIL_NEXT_MEETING = "(?:to|until|till|by|before) (?:the )?next (?:meeting|time|call)"
 _SPACED_DATE = re.compile(r"\b(\d\d?\.) (\d\d?\.)")

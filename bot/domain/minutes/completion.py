@@ -181,7 +181,9 @@ def _extent_of(report: str, task: str, *, is_listed: bool) -> Progress:
     if parts or _is_partial(status, task) or may_decide(status):
         return Progress.UNCLEAR
     has_result = mentions(f"{results_of(task)}|closed|ok", report)
-    is_named = bool(stems(report) & main_stems(task))
+    label = stems(report.partition(": ")[0])
+    is_label = len(label) > 1 and label <= stems(task)
+    is_named = is_label or bool(stems(report) & main_stems(task))
     is_plain = has_result and is_named and not signals.is_doubtful(report)
     if is_listed and is_plain and last_step(task) == task:
         return Progress.DONE

@@ -14,6 +14,8 @@ from bot.domain.minutes.task_words import main_stems, overlaps, stems
 _MAIN_WORD = 2
 _CHANGE = 2
 _TOPIC = 2
+# A sentence with a status is a better start than one that only shares words.
+_STATUS = 3
 _ENOUGH = 2
 # An action's number or full title outranks any other evidence.
 _CITED = 100
@@ -56,7 +58,10 @@ def _scores(
         evidence = evidence_for(action, passage)
         if evidence >= _ENOUGH:
             is_topic = passage[0].topic & words - verb_of(action)
-            yield evidence + _TOPIC * bool(is_topic), passage
+            yield (
+                evidence + _TOPIC * bool(is_topic) + _STATUS * passage[0].has_status,
+                passage,
+            )
 
 
 def evidence_for(action: NotesItem, passage: Passage) -> int:

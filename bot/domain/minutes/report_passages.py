@@ -29,6 +29,7 @@ _NEXT_SUBJECT = re.compile(
     r"(?<=,) (?=(?:the )?(?!it |they |this |which |that |but |and )[a-z][\w-]+"
     r" (?:is|are|slips?) )|"
     r"(?<=,) (?=and the |(?:and|but|while) [A-ZÀ-Þ]\w)"
+    r"| (?=and the \w+(?: \w+){0,3} (?:is|are) )"
     rf"| (?=(?:and|but|while) [A-ZÀ-Þ]\w+ (?:has|is|still|{signals.PAST})\b)"
 )
 _NEXT_NUMBER = re.compile(r"(?<=[,;])(?<!A-\d,)(?<!A-\d\d,) (?=(?:and )?A-\d)")

@@ -8,6 +8,7 @@ from bot.domain.actions import ALL_CLUSTERS
 from bot.domain.actions.numbers import listed_numbers
 from bot.domain.group.owners import OwnerIndex
 from bot.domain.minutes.answers import Question
+from bot.domain.minutes.completion import Progress, is_unfinished, progress_of
 from bot.domain.minutes.drafts import NotesItem
 from bot.domain.minutes.notes import statuses, vocabulary
 from bot.domain.minutes.notes.models import MAX_ITEM_LENGTH, ProposedAction
@@ -19,7 +20,7 @@ _SOME = (
     r"others?|rest|missing|some|most|half|not|waiting|\d+ ?(?:of|out of|/) ?\d(?![\d/])"
 )
 _PENDING = rf"not|ongoing|in progress|yet|still|waiting|follows|to follow|{CHANGE}"
-_PARTIAL = r"^(?:part(?:ly|ially)|half|nearly|almost) \w+"
+_PARTIAL = r"^(?:part(?:ly|ially)|half|nearly|almost) \w+|\w+ to go"
 _RESULT = r"\w\w+ed|sent|made|held|met|got|paid|found|written|ready|online|ok|yes"
 _NAMES_AFTER_STATUS = re.compile(r"\w+(?: by| for)?\W+(?!All\b)[A-ZÀ-Þ]")
 _DONE_EXCEPT = re.compile(r"(?i)done,? (?:(?:by |for )?all )?except (?:for )?([^?]+)")
@@ -73,6 +74,8 @@ def with_status_question(
         return replace(
             item, is_done=bool(finished), closed_for=finished, is_unread=False
         )
+    if not is_shared and _is_result(action):
+        return replace(item, is_done=True, is_unread=False, is_uncertain=False)
     named = _clusters_in(written, index) if is_shared else ()
     is_clear = _is_clear(item, action)
     is_clear |= not is_shared and mentions(_PARTIAL, action.remark)
@@ -101,6 +104,14 @@ def with_status_question(
         closed_for=(),
         cancelled_for=(),
     )
+
+
+def _is_result(action: ProposedAction) -> bool:
+    """Whether the status is like "booked" for a task to book something."""
+    if action.is_done or not action.remark or is_unfinished(action.comment):
+        return False
+    report = f"{action.text}: {action.remark}"
+    return progress_of(report, action.text, is_listed=False) is Progress.DONE
 
 
 def _is_clear(item: NotesItem, action: ProposedAction) -> bool:

@@ -37,6 +37,7 @@ _RESULTS = {
     "book reserve secure fix schedule arrange confirm find": (
         f"{_FINISHED}|booked|reserved|secured|confirmed|fixed"
     ),
+    "look search": f"{_FINISHED}|found",
     "hold run host organise organize": f"{_FINISHED}|held|ran|(?:took|taken) place",
     "talk speak meet contact call approach": "talked|spoken?|met|contacted",
 }

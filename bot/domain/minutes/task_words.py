@@ -6,12 +6,14 @@ from bot.domain.minutes.notes.duplicates import keywords
 from bot.domain.minutes.notes.people import starts_with_verb
 
 PREPOSITION = re.compile(" (?:of|for|from|to|into|in|on|at|with|about) ")
+_INTRO = re.compile(r"(?i)\bintro\b")
 
 
 def stems(text: str) -> set[str]:
     """Return the stems by which a report is compared with a task."""
     # Otherwise "cost" and "costs" differ, as a final t counts as a German ending.
-    return {word.removesuffix("t") for word in keywords(text)}
+    words = keywords(_INTRO.sub("introduction", text))
+    return {word.removesuffix("t") for word in words}
 
 
 def main_stems(task: str) -> set[str]:

@@ -41,7 +41,7 @@ def outcome(number, cells):
         ("Done except the photos", "asked"),
         ("On going", "open"),
         ("In hand", "open"),
-        ("Submitted 25 May", "asked"),
+        ("Discussed 25 May", "asked"),
         ("not yet", "open"),
         ("waiting for an answer", "open"),
         ("Done?", "asked"),
@@ -74,3 +74,8 @@ def test_status_of_an_action_for_all_clusters(cells, expected):
 def test_partly_done_is_open_for_one_owner():
     assert outcome("A-1", "partly done") == "open"
     assert outcome("A-1 to A-5", "partly done") == "asked"
+
+
+def test_result_closes_one_action_but_may_not_cover_all_clusters():
+    assert outcome("A-1", "Submitted 25 May") == "done"
+    assert outcome("A-1 to A-5", "Submitted 25 May") == "asked"

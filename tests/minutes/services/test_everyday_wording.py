@@ -414,3 +414,41 @@ def test_attendees_who_were_there_with_the_writer(group):
     ):
         attendance = draft_of(group, text).attendance
         assert ("ee" in attendance.present, attendance.apologies) == (True, ("pt",))
+
+
+@pytest.mark.parametrize(
+    ("task", "text"),
+    [
+        (
+            "translate the survey summary to Polish",
+            "A summary of our call. The flyer is late. Piet's translation is done.",
+        ),
+        (
+            "write the press release",
+            "Anna has shared the template and the press release from Piet is ready.",
+        ),
+        ("ask his insurer for a sample policy", "Sample policy: Piet got it. Done."),
+        ("look for two sponsors", "Piet found both sponsors"),
+        ("write the introduction", "Intro is done"),
+    ],
+)
+def test_report_in_few_words_is_ticked(group, task, text):
+    group.save(2, f"Action: Piet to {task}")
+
+    draft = group.preview(3, text).draft
+
+    assert (8,) in [item.numbers for item in draft.to_review if item.selected]
+
+
+def test_promise_for_a_month_postpones_the_action(group):
+    text = "The one-pager on the desk is not done, Anna will bring it in September."
+
+    (item,) = (each for each in draft_of(group, text).items if each.selected)
+
+    assert (item.numbers, str(item.due or item.hinted.due)) == ((2,), "2027-09-30")
+
+
+def test_next_meeting_in_brackets_is_no_part_of_a_title(group):
+    (item,) = draft_of(group, "Actions\n- Piet: order lunch (next meeting)").items
+
+    assert item.text == "Order lunch"

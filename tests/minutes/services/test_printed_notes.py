@@ -121,3 +121,10 @@ def test_owner_who_is_not_in_the_group_is_named_in_later_minutes(group):
 
     assert "| Send the logo | Filip |" in group.printed(3)
     assert "| Send the logo | Lisbon Health Cluster |" in group.printed(4)
+
+
+def test_apologies_alone_are_not_listed_as_present(group):
+    text = printed(group, "Apologies: Piet\n\nIt rained.")
+
+    assert "Apologies: Lisbon Health Cluster." in text
+    assert "Present" not in text

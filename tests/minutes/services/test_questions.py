@@ -302,10 +302,26 @@ def test_me_in_a_template_is_its_sender(group):
     assert (owner_of(first), owner_of(new)) == ("Zora Quill", "Zora Quill")
 
 
-@pytest.mark.parametrize("status", ["half written", "half done", "nearly ready"])
+@pytest.mark.parametrize(
+    "status", ["half written", "nearly ready", "one found, one to go"]
+)
 def test_partial_progress_is_no_question(group, status):
     view = group.preview(2, write(group.template(2), "A-1", 4, status))
     group.confirm(view)
 
     assert not is_asked(view)
     assert group.statuses()[0] == "open"
+
+
+@pytest.mark.parametrize("status", ["booked", "ok, finished", "Confirmed yesterday"])
+def test_result_of_the_task_is_a_clear_status(group, status):
+    view = group.preview(2, write(group.template(2), "A-1", 4, status))
+    group.confirm(view)
+
+    assert not is_asked(view)
+    assert group.statuses()[0] == "done"
+
+
+@pytest.mark.parametrize("status", ["booked?", "booked, but too small", "visited"])
+def test_other_result_is_still_a_question(group, status):
+    assert is_asked(group.preview(2, write(group.template(2), "A-1", 4, status)))

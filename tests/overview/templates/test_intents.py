@@ -848,3 +848,23 @@ def test_actions_to_cancel_are_found_by_their_words(text, expected):
 
 def test_removing_part_of_an_action_does_not_cancel_it():
     assert "cancel" not in outcome("remove the due date for the newsletter task")
+
+
+def test_finished_action_may_be_named_by_the_noun_of_its_verb():
+    titles = {"A-1": "Translate the survey summary to Polish", "A-2": "Order badges"}
+    context = replace(CONTEXT, managed_actions=titles)
+
+    (choice,) = recognise("Bruno's translation is done", ALL_COMMANDS, context).choices
+
+    assert choice.invocation.line == "/action done A-1"
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("We want to publish the white paper", "/whitepaper publish"),
+        ("I am leaving the cluster, please delete my data", "/sig privacy"),
+    ],
+)
+def test_request_at_the_end_of_a_year(text, expected):
+    assert outcome(text) == expected

@@ -53,7 +53,7 @@ _RAISED = rf"\b{vocabulary.RAISED}(?: on| am)?:? $"
 # That is when an action without a date is due.
 _BY_NEXT_MEETING = re.compile(
     r"(?:(?:,? (?:by|until|before)|,(?: for)?| [-\u2013]) (?:the )?next meeting"
-    r"| \((?:by|before|for) (?:the )?next meeting\)"
+    r"| \((?:(?:by|before|for) )?(?:the )?next meeting\)"
     r"| (?:for|by) next time|, no (?:date|deadline)(?: yet)?)(?=[).]*$)"
 )
 _DEPENDENT = f"{vocabulary.REFERS_BACK}|{signals.CHANGE}|{vocabulary.HEDGE}|latest"
