@@ -209,9 +209,9 @@ def test_save_asks_once_about_an_unanswered_postponement(chair, label, due):
 
 
 def test_uncertain_items_can_be_unticked_one_by_one(chair):
-    notes = f"{NOTES}\nI have reserved a room.\nQuentin will call the printer."
+    notes = f"{NOTES}\nI have paid for a room.\nQuentin will call the printer."
     chair.type(f"/meeting minutes {notes}")
-    assert "“I have reserved a room.”" in str(preview(chair).blocks)
+    assert "“I have paid for a room.”" in str(preview(chair).blocks)
     assert "Mark A-1 as done" in str(press(chair, "Save and post minutes").last.reply)
     (message,) = (each for each in chair.messages() if "too?" in each.text)
     (block,) = (b["block_id"] for b in message.blocks if "printer" in str(b))
@@ -225,7 +225,7 @@ def test_uncertain_items_can_be_unticked_one_by_one(chair):
 def test_many_uncertain_items_are_shown_a_screenful_at_a_time(chair):
     words = "with the région's “long” agreement " * 8
     choices = "".join(f"We print {n} posters {words}{n}.\n\n" for n in range(11, 21))
-    chair.type(f"/meeting minutes {NOTES}\n{choices}I have reserved a room.")
+    chair.type(f"/meeting minutes {NOTES}\n{choices}I have paid for a room.")
     press(chair, "Save and post minutes")
 
     assert "Mark A-1 as done" in chair.press("Save these too").last.reply
