@@ -53,6 +53,14 @@ _TEMPLATE = re.compile(
     r"(?i)\b(?:form|file|doc|document) (?:for|to) (?:tak|writ|fill)\w+ "
     r"(?:\w+ ){,3}?(?:minutes|notes)\b"
 )
+_PUBLISH_THE_PAPER = re.compile(
+    r"(?i)(?:I|we)(?: want| would like|.d like| are ready) to publish (?:the|our) "
+    r"(?:white ?)?paper(?: now)?\W*"
+)
+# Deleting includes leaving, so it comes first if someone asks for both.
+_DELETE_MY_DATA = re.compile(
+    r"(?i)(?:[,.]| and) (?:please )?(?:delete|erase) (?:all )?my (?:personal )?data\b"
+)
 _AGENDA_REQUEST = re.compile(
     rf"(?:(?:can|could) you )?(?:please )?{AGENDA_TOPIC.pattern}"
     r"(?: (?:of|for) [^,.?]{1,30})?\??",
@@ -142,6 +150,8 @@ def classify_request(
     exact = "/meeting template" if _TEMPLATE.search(line) else exact
     exact = "/sig members change" if _PUT_IN_CLUSTER.fullmatch(line) else exact
     exact = "/whitepaper draft" if _DRAFT_THE_PAPER.fullmatch(line) else exact
+    exact = "/whitepaper publish" if _PUBLISH_THE_PAPER.fullmatch(line) else exact
+    exact = "/sig privacy" if _DELETE_MY_DATA.search(line) else exact
     exact = "/action take" if _TAKE_OVER.match(line) else exact
     exact = "/action cancel" if REASON_THEN_CANCEL.fullmatch(line) else exact
     is_vote = VOTE_REQUEST.fullmatch(line)
