@@ -108,8 +108,9 @@ def test_due_dates_follow_a_meeting_in_one_press_and_back(group):
 
     group.move_all(THURSDAY)
 
-    assert group.due_dates() == [THURSDAY, THURSDAY, FRIDAY, TUESDAY]
+    # Before any tick, as a second sender could take one of the two notices.
     group.slack.wait_until(lambda: group.told("due date of *A-2*", group.member))
+    assert group.due_dates() == [THURSDAY, THURSDAY, FRIDAY, TUESDAY]
     (notice,) = group.told("changed the due date", group.member)
     assert "A-1" in notice.text
 
