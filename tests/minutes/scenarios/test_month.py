@@ -109,7 +109,7 @@ def test_questions_are_answered_before_and_after_saving(group, slack):
     group.save(group.paste(NOTES))
     group.advance_to(SECOND + timedelta(hours=2))
     rows = table(
-        "A-1 | Send the slides | | | Sent on Monday",
+        "A-1 | Send the slides | | | Shown on Monday",
         "A-2 to A-4 | Report the figures for 2026 | | | mostly",
         " | Order the signs | Kasia | | ",
     )
