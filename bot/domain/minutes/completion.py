@@ -16,7 +16,7 @@ from bot.domain.minutes.task_words import (
     stems,
 )
 
-_FINISHED = "(?:done|completed?|finished)"
+FINISHED = "(?:done|completed?|finished)"
 # "Drafted and will be sent" is one statement of how a task stands.
 _NEXT_CLAUSE = re.compile(
     r"(?<=[,.]) | (?=and (?![^,.]*so far)"
@@ -46,7 +46,7 @@ _OUTCOME = any_of(rf"""{signals.PAST}, {vocabulary.DONE}, ready, live, online, o
     ha(?:s|ve) (?:now |them )?all, final(?![ -]\w),
     (?:is|are|been) (?:now |all |finally |already )?{_IN_PLACE}""")
 _UNFINISHED = any_of(rf"""{signals.CHANGE}, (?<!the ){vocabulary.OPEN}(?<!new),
-    rest, out of time, \d\d? ?% (?:ready|{_FINISHED}),
+    rest, out of time, \d\d? ?% (?:ready|{FINISHED}),
     (?:is|are|still|just|only) missing, missing (?:is|are),
     remain\w*, waiting, half\w*, partly, working on, no (?:time|progress), not yet,
     will (?:\w+ ){{1,2}}(?:it|them), still (?:to|needs?),
@@ -81,7 +81,7 @@ _STATED_RESULT = re.compile(
 )
 # The writer's own verdict, in a clause of its own or directly before a remark.
 _VERDICT = re.compile(
-    rf"(?i)(?<=[.,:] )(?:{_FINISHED}|closed?)\W*$|(?<!well) {_FINISHED}(?= [(-])"
+    rf"(?i)(?<=[.,:] )(?:{FINISHED}|closed?)\W*$|(?<!well) {FINISHED}(?= [(-])"
     r"|\b(?:can be|is|we) tick(?:ed)? (?:it )?off\b"
 )
 _GOES_ON = f"{signals.CHANGE}|still|yet|{_NOT_DROPPED}"

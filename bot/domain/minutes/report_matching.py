@@ -58,10 +58,9 @@ def _scores(
         evidence = evidence_for(action, passage)
         if evidence >= _ENOUGH:
             is_topic = passage[0].topic & words - verb_of(action)
-            yield (
-                evidence + _TOPIC * bool(is_topic) + _STATUS * passage[0].has_status,
-                passage,
-            )
+            rank = evidence + _TOPIC * bool(is_topic)
+            rank += _STATUS * passage[0].has_status
+            yield rank, passage
 
 
 def evidence_for(action: NotesItem, passage: Passage) -> int:

@@ -4,10 +4,11 @@ import re
 from calendar import month_abbr
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
-from itertools import islice, pairwise, takewhile
+from itertools import pairwise, takewhile
 
 from bot.domain.minutes.approvals import Approval, only_approves_minutes
 from bot.domain.minutes.completion import (
+    FINISHED,
     Progress,
     is_unfinished,
     only_looks_ahead,
@@ -29,13 +30,12 @@ _ACTIONS = (
     r"(?:two |three |open |other |old |previous )?(?:action|task)s?(?: points| items)?"
     r"(?: (?:from|of) (?:the )?last \w+)?"
 )
-_DONE = "(?:done|completed|finished)"
 # The group that matches is the owner, if the summary is about only one member.
 _ALL_DONE = re.compile(
     r"(?i)(?:[\w ]+: )?"
     r"(?:(?:all (?:the )?|(?:all |both )?(?:of )?(?:(my)|(\w+)['\u2019]s) )"
-    rf"{_ACTIONS}(?: are| were| have been)?(?: all| both)? {_DONE}"
-    rf"|(\w+) (?:ha(?:s|ve) )?{_DONE} (?:all|both) (?:of )?"
+    rf"{_ACTIONS}(?: are| were| have been)?(?: all| both)? {FINISHED}"
+    rf"|(\w+) (?:ha(?:s|ve) )?{FINISHED} (?:all|both) (?:of )?"
     rf"(?:his|her|my) {_ACTIONS})\W*"
 )
 # With one of these, a sentence may add a reservation to the one before it.
@@ -117,8 +117,11 @@ def find_reports(
     reported = [action for action, _ in found]
     summaries = [each[0].text for each in passages if _finishes_all(each)]
     for action in (each for each in actions if each not in reported):
-        for summary in islice((s for s in summaries if _covers(s, action, key_of)), 1):
-            yield Report(action=action, text=summary, progress=Progress.PROBABLY_DONE)
+        covering = [each for each in summaries if _covers(each, action, key_of)]
+        if covering:
+            yield Report(
+                action=action, text=covering[0], progress=Progress.PROBABLY_DONE
+            )
 
 
 def _report(

@@ -154,7 +154,7 @@ def undo_close(work: UnitOfWork, meeting: Meeting) -> Meeting:
 
 
 def ask_about_due_dates(work: UnitOfWork, old: Meeting, new: Meeting) -> None:
-    """Ask whoever moved a meeting whether the actions due that day should move too.
+    """Ask the user who moved a meeting whether its actions' due dates should follow.
 
     A stored due date doesn't say whether it meant the meeting or that very day.
     """

@@ -162,7 +162,10 @@ def _reopenings(
         for each in corrected
         if each.action.numbers not in changed
     ]
-    return [*changes, *_described(work, draft, rows)[0].items] if rows else changes
+    if not rows:
+        return changes
+    reopened, _ = _described(work, draft, rows)
+    return [*changes, *reopened.items]
 
 
 def _as_before(
