@@ -25,8 +25,9 @@ _NEXT_CLAUSE = re.compile(
 _SEND = "send|circulate|distribute|share"
 _NOT_DROPPED = r"(?:not|never|\w+n.t)(?: \w+)? (?:drop|scrap|cancel|abandon|shelv)\w*"
 _QUALIFIES_DROP = any_of(rf"""{vocabulary.RESERVATION}, {vocabulary.HEDGE},
-    {signals.CHANGE}, unless, until, otherwise, whether, will, [cw]ould, should, may,
-    {_NOT_DROPPED}""")
+    {signals.CHANGE}, unless, until, otherwise, whether, [cw]ould, should, may,
+    will(?! not go| not be pursued), ahead (?:in|on|as|this|before), for now,
+    this (?:month|time), {_NOT_DROPPED}""")
 # Words for only a part or a stage of some work.
 _PARTS = "draft outline part section chapter structure plan idea"
 _DIGITS = re.compile(r"\b\d\b")
@@ -69,7 +70,8 @@ _FINDINGS = re.compile(
 _ENQUIRY = "^(?:contact|ask|call|talk|speak|approach)"
 _REPLY = re.compile(r", they (?:are|were|like|said|want|have) [^.]+")
 _RESPONSES = re.compile(
-    r"(?:,|(?:,| and) we have) \w+ (?:answers|replies|responses|registrations) so far"
+    r"(?:,|(?:,| and) we have) \w+ (?:answers|replies|responses|registrations|entries"
+    r"|views|visits|downloads) so far"
 )
 _NO_ANSWER = re.compile(
     r"(?i)[,.;] (?:but )?(?:no (?:answer|reply|response|reaction)s?(?: yet| so far)?"
@@ -82,7 +84,8 @@ _STATED_RESULT = re.compile(
 # The writer's own verdict, in a clause of its own or directly before a remark.
 _VERDICT = re.compile(
     rf"(?i)(?<=[.,:] )(?:{FINISHED}|closed?)\W*$|(?<!well) {FINISHED}(?= [(-])"
-    r"|\b(?:can be|is|we) tick(?:ed)? (?:it )?off\b"
+    r"|(?:\b(?:can be|is|we)|'s) (?:tick(?:ed)? (?:it )?off|off (?:the|my) list)\b"
+    rf"|\bso (?:this|that)(?: one| point)?(?: is|'?s) (?:{FINISHED}|closed|sorted)\b"
 )
 _GOES_ON = f"{signals.CHANGE}|still|yet|{_NOT_DROPPED}"
 _WORD = re.compile(r"\w+")
@@ -136,7 +139,10 @@ def progress_of(report: str, task: str, *, is_listed: bool) -> Progress:
 def _without_content(report: str, task: str) -> str:
     """Leave out what came of a talk, mailing or enquiry, which is not its progress."""
     report = _FINDINGS.sub(r"\1", report)
-    if mentions(f"^(?:{_SEND}|write to)", task) and last_step(task) == task:
+    if (
+        mentions(f"^(?:{_SEND}|write to|publish|launch)", task)
+        and last_step(task) == task
+    ):
         report = _NO_ANSWER.sub("", _RESPONSES.sub("", report))
     is_open = mentions(f"{_UNFINISHED}|next (?:week|month)", report)
     is_answered = mentions(_ENQUIRY, task) and not is_open

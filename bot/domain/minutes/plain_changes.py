@@ -16,22 +16,25 @@ from bot.domain.minutes.task_results import results_of
 from bot.domain.minutes.task_words import stems
 
 _MOVES = r"(?:mov|push|postpon|extend|prolong|slip|shift)\w*"
+_ABOUT_TASK = any_of(rf"""{_MOVES}, held over, it, them, rest, (?<!no )time, give,
+    gave, given""")
 # "Until" alone is not enough: "Anna is on leave until 3 May".
-_BEFORE_DEADLINE = any_of(rf"""by, due, now, becomes, deadline, not yet,
-    (?:new|revised) (?:date|term|time),
-    (?:{_MOVES}|held over)(?: \w+){{0,3}} (?:to|until|till|on),
-    (?:needs?|has|(?:give|gave) \w+(?: time)?) (?:until|till),
-    (?:will|ll) \w+ (?:it|them) (?:on|until|till|for),
-    (?:aim|promis|expect)\w*(?: \w+){{0,4}} (?:for|on|at)""")
+_BEFORE_DEADLINE = any_of(rf"""(?<!back )by, due, now, becomes, deadline, not yet,
+    latest, target, eta, (?:new|revised|with) (?:date|term|time), {_MOVES} on,
+    {_ABOUT_TASK},?(?: \w+){{0,3}} (?:to|until|till|within|before),
+    (?:needs?|has) (?:until|till), we (?:said|set|fix(?:ed)?|noted)(?: for)?,
+    (?:will|ll) (?:\w+ (?:it|them)|be)(?: sent| ready| done)?(?: on| for)?,
+    (?:leave it|(?:aim|promis|expect)\w*(?: \w+){{0,4}}) (?:for|on|at)""")
 _DEADLINE = (
     rf"{_BEFORE_DEADLINE}[:,]?(?: is| of)?(?: the)?(?: next)? "
     rf"(?:{DAY}|\d\d?(?:st|nd|rd)|\w+ \d\d?|\w+day|end|meeting)"
     rf"|(?:needs? )?{EXTENSION}"
 )
 _UNSETTLED = any_of(rf"""{HEDGE}, if, unless, whether, could(?! not), would, should,
-    may (?!\d)\w+, (?:propos|suggest|wonder|refus|declin|reject|offer)\w*,
-    ask(?:s|ed)?, wants?,
+    may (?!\d)\w+, (?:wonder|refus|declin|reject)\w*,
     (?:not|cannot|never|\w+n.t)(?: be| been)? (?:{_MOVES}|(?:tak|hand|pass)\w+)""")
+_REQUEST = r"(?:propos|suggest)e?[sd]?|offer(?:ed|s to)|ask(?:s|ed)?|wants?"
+_GRANTED = "gave|given|granted|accepted|agreed|said yes"
 _SUBJECT = re.compile(
     r"(?i)\b(?:the|our|his|her|their) (\w+(?: \w+)??) (?:is|are|was|were|has|have|will)"
     r" [^,.;]*\d"
@@ -47,7 +50,7 @@ def with_plain_changes(item: NotesItem, history: History) -> NotesItem:
     """Apply the hints from a report such as "Moved to 1 March" or "Jo takes over"."""
     sentences = split_statements(item.comment)
     change = " ".join(dropwhile(_states_no_change, sentences))
-    if not change or "?" in change or mentions(_UNSETTLED, change):
+    if not change or _is_unsettled(change):
         return item
     # "The room is booked, but moved to 3 May" may be finished work.
     if mentions(f"(?:is|are|been) (?:{results_of(item.outcome.text)})", change):
@@ -61,6 +64,11 @@ def with_plain_changes(item: NotesItem, history: History) -> NotesItem:
         hinted=ItemValues(),
         report=item.comment,
     )
+
+
+def _is_unsettled(change: str) -> bool:
+    is_pending = mentions(_REQUEST, change) and not mentions(_GRANTED, change)
+    return "?" in change or is_pending or mentions(_UNSETTLED, change)
 
 
 def _states_no_change(sentence: str) -> bool:

@@ -24,10 +24,14 @@ _PUBLISHED = any_of(f"published, live, online, uploaded, posted, {_IS}up(?! to| 
 _SENT = any_of(rf"""sent, circulated, distributed, shared, submitted, e?mailed,
     (?:went|gone) (?:out|round|around|off|in), {_IS}out(?! of| for)""")
 _COLLECTS = "get collect gather obtain request"
+_PRODUCED = f"{_FINISHED}|ready|written|{_PUBLISHED}|{_SENT}|{_RECEIVED}"
 # By a task's verb, what else shows that it is done. A finished text is not yet sent.
 _RESULTS = {
     "write draft prepare make create set build design compile produce draw put": (
-        f"{_FINISHED}|ready|written|{_PUBLISHED}|{_SENT}|{_RECEIVED}"
+        _PRODUCED
+    ),
+    "complete finish finalise finalize": (
+        rf"{_FINISHED}|ready|final(?! \w)|{_PUBLISHED}"
     ),
     "send circulate distribute share submit forward email provide deliver": (
         f"{_SENT}|{_RECEIVED}"
@@ -39,11 +43,20 @@ _RESULTS = {
     ),
     "look search": f"{_FINISHED}|found",
     "hold run host organise organize": f"{_FINISHED}|held|ran|(?:took|taken) place",
-    "talk speak meet contact call approach": "talked|spoken?|met|contacted",
+    "talk speak meet contact call approach": "talked|spoken?|met|contacted|took place",
+}
+_PRODUCTS = {
+    "analyse": "analysis",
+    "compare": "comparison",
+    "evaluate": "evaluation",
+    "list": "list",
+    "map": "map(?:ping)?",
+    "summarise": "summary",
+    "translate": "translation",
 }
 _MONTH = f"(?:{'|'.join(month_abbr[1:]).lower()})"
 # With one of these, a result is still to come, or isn't the one that was wanted.
-_FALLS_SHORT = any_of(rf"""(?:ready|live|(?:is|are) {vocabulary.PARTICIPLE})
+_FALLS_SHORT = any_of(rf"""(?:ready|(?<!went )live|(?:is|are) {vocabulary.PARTICIPLE})
     (?:on|in) (?:{_MONTH}\w*|\d+\w*|\w+day), in \w+ (?:days|weeks), (?:is|are) held,
     (?:webinar|meeting|workshop|event|session)\W+(?:is )?online,
     by (?:another|others?|someone)""")
@@ -51,7 +64,8 @@ _FOR_COMMENTS = "for (?:comments?|review|feedback|approval)"
 # Without these before it, a speaker may have cancelled or a price dropped.
 _PASSIVE = r"(?:^|(?<=^ )|(?<=is )|(?<=was )|(?<=are )|(?<=were )|(?<=been )|(?<=we ))"
 _GIVEN_UP = any_of(rf"""{_PASSIVE}dropped, drop(?!.* from), scrapp?(?:ed)?, abandoned,
-    shelved, binned,
+    shelved, binned, (?<=we )g[ai]ve up, ^ ?stopped(?: for good)?(?= *$),
+    (?:not|will not|won.t) (?:go(?:ing)? ahead|(?:be )?pursued?|going to pursue),
     (?:no longer|not) (?:needed|required|relevant|necessary)(?: any ?more)?""")
 # A meeting or a booking that is cancelled has to be arranged again.
 _ARRANGES = "meet visit call hold run host organise organize book reserve arrange find"
@@ -59,11 +73,13 @@ _PARTICLE = r"(?: (?:out|a?round|in(?= the | his | her | our |\W*$)|up|off))?"
 _AUXILIARIES = re.compile(
     r"(?i)\b(?:is|are|was|were|ha(?:s|ve|d)|been|went|ve|both|now|already|finally|also"
     r"|too|as well|just|since|meanwhile|today|yesterday|at last|obviously|work on"
-    r"|a?round|(?:last|this) (?:week|month|\w+day))\b"
+    r"|a?round|concerning|regarding)\b"
 )
+_WEEKDAY = "(?:mon|tues|wednes|thurs|fri)day"
 _DAY = re.compile(
     rf"(?i)\b(?:on |since )?(?:\d\d?(?:st|nd|rd|th)? (?:{_MONTH})\w*"
-    rf"|(?<=since ){_MONTH}\w*|\d\d?[./] ?\d\d?\.?|(?:mon|tues|wednes|thurs|fri)day)"
+    rf"|(?<=since ){_MONTH}\w*|\d\d?[./] ?\d\d?\.?|{_WEEKDAY}"
+    rf"|(?:last|this) (?:week|month|{_WEEKDAY})|(?<=since )(?:the )?last \w+)"
 )
 _BREAK = re.compile(
     r"[,;:.!()]| [-\u2013>]+ | and (?=\w+ \w|\w+ed\b)| so | which | because "
@@ -72,7 +88,7 @@ _BREAK = re.compile(
 _FINISHED_AFTER_LABEL = re.compile(rf"(?i)(?::| -) (?:{_FINISHED})")
 _NAME = re.compile(r"[A-ZÀ-Þ]\w*(?: +[A-ZÀ-Þ]\w*)?")
 _PRONOUNS = re.compile(
-    r"(?i)\b(?:I|we|s?he|they|it|them|this|that|my|all(?: \d+(?= *$))?|and|the"
+    r"(?i)\b(?:I|me|we|s?he|they|it|them|this|that|my|all(?: \d+(?= *$))?|and|the"
     r"|(?:two|three|four|[2-4])(?= quotes| offers))\b"
 )
 # One shared word may be chance, as in "Budget: the chapter is finished".
@@ -98,7 +114,8 @@ def states_result(sentence: str, task: str) -> bool:
     words = results_of(task)
     if names_verb or _FINISHED_AFTER_LABEL.search(sentence):
         words += f"|{_FINISHED}"
-    return any(names_task(each, task) for each in _objects(words, sentence, task))
+    found = (*_objects(words, sentence, task), *_products(sentence, task))
+    return any(names_task(each, task) for each in found)
 
 
 def states_drop(sentence: str, task: str) -> bool:
@@ -109,6 +126,15 @@ def states_drop(sentence: str, task: str) -> bool:
     # A reason that names the task lets the rest use any one of its words.
     is_named = bool(stems(sentence) & main_stems(task))
     return is_named and any(stems(each) <= stems(task) for each in objects)
+
+
+def _products(sentence: str, task: str) -> list[str]:
+    """Return "call summary" from "Call summary sent", for a task to summarise."""
+    product = _PRODUCTS.get(_verb_of(task).replace("z", "s"))
+    if product is None:
+        return []
+    objects = _objects(_PRODUCED, sentence, task)
+    return [each for each in objects if mentions(product, each)]
 
 
 def _is_only_a_stage(sentence: str, task: str) -> bool:

@@ -322,8 +322,52 @@ def test_earlier_decision_or_outing_is_not_ticked(group):
         "As you know, we decided to meet online.",
         "We are going with Piet to Brussels.",
         "We went for lunch.",
+        "In the break we picked a table.",
+        "We picked up the flyers.",
+        "It is agreed by the ministry that fees rise.",
+        "The data is good (agreed by all).",
     ):
         assert not any(item.selected for item in draft_of(group, text).items), text
+
+
+def test_decision_is_ticked_whatever_introduces_it(group):
+    for text in (
+        "For the summer event we settled on a panel.",
+        "In the end we picked the botanical garden.",
+        "Also we all agreed that the rest goes to a new printer.",
+        "As the doctors are busy, we decided to meet online.",
+        "It is agreed that travel is paid by the group.",
+        "Teams have five people at most, this was also agreed.",
+        "From now on the Chatham House rule applies.",
+    ):
+        (item,) = draft_of(group, text).items
+
+        assert (item.is_decision, item.selected) == (True, True), text
+
+
+def test_decision_about_it_gets_the_sentence_before(group):
+    text = "Piet described the webinar. It was agreed that we record it"
+
+    assert [item.text for item in draft_of(group, text).items] == [text]
+
+
+def test_he_or_she_suggests_the_only_member_named_before(group):
+    cases = {
+        "Anna presented the budget. She will order the lunch.": 1,
+        "Anna met Dr Brandt. She will order the lunch.": 0,
+        "Marta presented the budget. She will order the lunch.": 0,
+    }
+    for text, owners in cases.items():
+        (item,) = draft_of(group, text).items
+
+        assert (item.selected, len(item.owners)) == (False, owners), text
+
+
+def test_formal_undertaking_is_ticked(group):
+    for text in ("Piet undertook to cost the bus.", "Piet shall cost the bus."):
+        (item,) = draft_of(group, text).items
+
+        assert (item.selected, item.text) == (True, "Cost the bus"), text
 
 
 def test_bare_agreement_gets_its_agenda_item(group):

@@ -47,14 +47,14 @@ LIMITS = {
     },
 }
 LIMITS_AS_TICKED = {
-    "whole meeting": 44,
-    "done": 47,
-    "task": 25,
-    "new date": 22,
-    "decision": 22,
+    "whole meeting": 43,
+    "done": 42,
+    "task": 24,
+    "decision": 21,
+    "new date": 16,
     "dropped": 14,
     "extra": 5,
-    "new owner": 4,
+    "new owner": 3,
 }
 # The most single reports that are wrongly ticked, wrongly suggested and missed.
 REPORT_LIMITS = {

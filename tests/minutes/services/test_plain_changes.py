@@ -73,6 +73,11 @@ def test_change_in_any_plain_words_starts_ticked(group):
         "He promised it for March 1.",
         "He wanted more help. We push it to 1.3.",
         "The deadline is extended to the 1st of March.",
+        "He asked for time until 1 March and we agreed.",
+        "You will have it within 1 March.",
+        "We leave it for 1 March.",
+        "New target 1 March.",
+        "He is waiting for the offer, now 1 March.",
     ):
         text = f"Piet hasn't made the registration page. {report}"
         item = group.preview(2, text).draft.items[0]
@@ -92,6 +97,10 @@ def test_someone_elses_task_after_a_delay_is_a_new_action(group, task):
 def test_unsettled_change_or_another_date_is_not_ticked(group):
     for text in (
         "Registration page: not ready. Piet is on leave until 1 March.",
+        "Registration page: not ready. Piet is back by 1 March.",
+        "Registration page: not ready. The agency has no time before 1 March.",
+        "Registration page: not ready. Hosting is paid until 30 June.",
+        "Registration page: not ready. Piet asked for time until 1 March.",
         "Registration page: not ready. The conference is moved to 12 May.",
         "Registration page: not ready. Webinar moved to 12 May.",
         "Registration page: not ready. Can we move it to 1 March?",

@@ -48,9 +48,11 @@ _UNSETTLED = f"{vote_words.VOTE_PUT_OFF}|{vote_words.NO_MAJORITY}"
 _DECLARED = f"{vote_words.PASSED}|{vote_words.ALL_IN_FAVOUR}"
 _OWN_WORDS = r"^(?:\w+ ){0,3}we|^also agreed"
 _AMOUNT = re.compile(r"(?:[£$€] ?[\d,.]*\d|\d[.,]\d\d|\d ?€)$")
-_ONLY_VALUE = (
+_LACKS_SUBJECT = (
     r"^(?:we )?(?:agreed|settled|decided|went|going|chose)(?: on| for| with)?"
     r" (?:the |option )?\S+(?: \S+)?$"
+    r"|^(?:we|it was) (?:agreed|decided) (?:that we(?: will)?|(?:not )?to)"
+    r" \w+ (?:it|them)"
 )
 _OWN_ITEM = (
     f"{vocabulary.ACTION}|{vocabulary.DECISION}|{vote_words.PROPOSAL}|will"
@@ -475,8 +477,8 @@ class DecisionCollector:
             self._offer(sentence)
 
     def _with_topic(self, decision: str) -> str:
-        """Put its context before a decision such as "Agreed on 17 June"."""
-        if not mentions(_ONLY_VALUE, decision):
+        """Put its context before a decision like "Agreed on 17 June"."""
+        if not mentions(_LACKS_SUBJECT, decision):
             return decision
         # Further down, the subject may have changed without a recognisable heading.
         if self._agenda_item and self._paragraphs <= _HEADING_AND_PARAGRAPH:

@@ -24,22 +24,28 @@ _OPENING = (
     r"(?:[^:.]{1,80}: )?"
     r"(?:(?:after|following|finally|ultimately|in the end)[^,]{0,60}?,? "
     r"|(?P<reason>.{1,200}?,? (?:so|and) |so |together "
-    r"|(?:on|about|for|given|concerning|regarding) [^,]{1,60}, )(?=we\b))?"
+    r"|(?:.{1,200} )?(?:also|(?:at|in) the end),? "
+    r"|(?:on|about|for|given|concerning|regarding|in view of) [^,]{1,60}, "
+    r"|(?:as|since) the [^,]{1,60}, |for [^,]{1,40} )(?=we\b))?"
 )
 _MEANWHILE = (
-    r"(?:['\u2019]ve| has| have| also| then| unanimously| ultimately| therefore| all"
-    r"| finally| in the end| now)*"
+    r"(?:['\u2019]ve| has| have| are| were| also| then| unanimously| ultimately"
+    r"| therefore| all| finally| in the end| now)*"
 )
 _GROUP_DECIDES = (
     rf"{_OPENING}(?P<subject>{vocabulary.GROUP})"
     rf"(?: (?:\w+ed|went) .{{1,300}}? and)?{_MEANWHILE} "
     r"(?:(?P<firm>(?:decided|resolved|voted|took the decision)"
     r" (?:to|not|that|on|against|for)"
-    r"|approved|adopted|settled on|chosen?|opted)"
-    r"|agree[ds]? (?:(?P<to>to|not to)|that|on)|(?<=we )agreed) (?P<rest>.+)"
+    r"|approved|adopted|(?:settled|landed) on|chosen?|opted|picked(?! up))"
+    r"|agree[ds]?,? (?:(?P<to>to|not to)|that|on)|(?<=we )agreed) (?P<rest>.+)"
+)
+_ENDS_WITH_VERDICT = (
+    r"(.+)(?:, | \()(?:so |all |th(?:is|at) was (?:also )?)?(?:agreed|decided)"
+    r"(?: by all)?\W*$"
 )
 _IMPERSONAL = (
-    rf"\b(?:{vocabulary.IT_WAS_DECIDED}(?=,? \S+ \S)"
+    rf"\b(?:{vocabulary.IT_WAS_DECIDED}(?! by (?!all))(?=,? \S+ \S)"
     r"|(?:accounts|payments?|invoices|budget|precept|report|policy|purchase|quote"
     r"|paper|work plan)"
     r"(?: \S+){0,6}"
@@ -47,16 +53,17 @@ _IMPERSONAL = (
     rf"|(?:suggested|proposed) .{{1,200}}? and {vocabulary.GROUP} agreed(?=\.?$)"
     r"|(?:^|so )we(?:'ll| will)? go (?:for|with)"
     r"|(?:^|(?:^|so |, )we(?:'re| are) )going with(?!.* to )"
-    r"|^from now on(?=,? (?:we|all|meetings)\b)"
+    r"|^from now on(?=,? (?:we|all|the|meetings)\b)"
     r"|^also agreed(?= that| to)"
-    rf"|^(?:so )?(?:agreed|decided)(?= (?:that|we|on) (?!.*\b{vocabulary.OPINION}\b))"
-    r"|(?<=\w - )(?:approved|agreed)(?=\.?$)"
-    rf"|^(?!.*\b{vocabulary.OPINION}\b).+, (?:all )?agreed(?=\.?$))\b"
+    rf"|^(?:so |also )?(?:agreed|decided)"
+    rf"(?= (?:that|we|on|no) (?!.*\b{vocabulary.OPINION}\b))"
+    r"|(?<=\w - )(?:approved|agreed)(?=\.?$))\b"
 )
 _NOT_FOR_THE_REGISTER = f"{vocabulary.OPINION}|{signals.HANDOVER}"
 _AGREED_OPINION = rf" (?:that )?(?:this|it) (?:(?:is|would be) )?{vocabulary.OPINION}\b"
+_UNDERTAKES = "(?:is (?:also )?going|volunteered|(?:has )?agreed|promised|undertook)"
 _ASSIGNS = re.compile(
-    r"(?: (?:(?:is going |volunteered |(?:has )?agreed |promised )?to|will)|, please)"
+    rf"(?: (?:also )?(?:(?:{_UNDERTAKES} )?to|will|shall)|, please)"
     r" (?!(?:the|an?|all|be(?! \w+ing)|have been) )[a-z]"
 )
 _AFTER_TOPIC = re.compile(r"^|[:;,] (?:so |and )?| (?:[-\u2013\u2014→]|[-=]+>) ")
@@ -176,6 +183,8 @@ def is_clear_decision(sentence: str) -> bool:
     if match := pattern(_IMPERSONAL).search(text):
         is_opinion = pattern(_AGREED_OPINION).match(text, match.end())
         return not is_opinion and motions.is_about_this_meeting(text[: match.start()])
+    if match := pattern(_ENDS_WITH_VERDICT).match(text):
+        return not vocabulary.mentions(_NOT_FOR_THE_REGISTER, match[1])
     match = pattern(_GROUP_DECIDES).match(text)
     if match is None or not motions.is_about_this_meeting(match["reason"] or ""):
         return False

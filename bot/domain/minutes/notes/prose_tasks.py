@@ -34,6 +34,7 @@ _GROUP_NAME = re.compile(
     r"(?i)(?:(?!the |an? )\w+ ){1,3}(?:sig|group|meeting)(?:[,:]| [-\u2013\d]|$)"
 )
 _PLAIN_HEADING = re.compile(r"(?!AOB|Other|Misc)\w+(?: \w+){0,2}")
+_SUBJECT = re.compile(r"[A-ZÀ-Þ]\w+(?: [A-ZÀ-Þ]\w+)?(?=[ :])")
 _CONDITION = f"^(?:if|unless|in case|{vocabulary.HEDGE})"
 
 
@@ -76,7 +77,15 @@ class ProseTaskCollector:
                 # Notes may open like "Port logistics SIG", in which "Port" is no owner.
                 is_title = not previous and _GROUP_NAME.match(task)
                 planned = "" if is_title else self._planned_task(task)
-                self._add_loose(task, planned, line, topic, is_commitment=is_commitment)
+                firm, guessed = self._read_loose(
+                    task, planned, line, topic, is_commitment=is_commitment
+                )
+                owners = _antecedent(sentence, before, people)
+                self._assigned += firm
+                self._guessed += [
+                    replace(each, selected=False, owners=each.owners or owners)
+                    for each in guessed
+                ]
 
     def states_commitment(self, sentence: str) -> bool:
         """Whether a sentence says, rather than asks, that someone will do something."""
@@ -107,7 +116,7 @@ class ProseTaskCollector:
         is_casual = self._assembly.may_be_casual and not self._assembly.speaks_german
         return loose.find_task(sentence, self._reader.people) if is_casual else ""
 
-    def _add_loose(
+    def _read_loose(
         self,
         sentence: str,
         planned: str,
@@ -115,14 +124,17 @@ class ProseTaskCollector:
         topic: str,
         *,
         is_commitment: bool,
-    ) -> None:
-        """Tick "Jo books the room", which is ``planned`` as "Jo will book the room"."""
+    ) -> tuple[list[ProposedAction], list[ProposedAction]]:
+        """Return the firm and the possible tasks in a sentence without a marker.
+
+        "Jo books the room" is ``planned`` as "Jo will book the room".
+        """
         is_conditional = vocabulary.mentions(_CONDITION, sentence)
         if planned and not is_commitment:
             sentence = planned
         is_dated = has_owner_and_deadline(sentence, self._reader)
         if not (planned or is_dated or is_commitment):
-            return
+            return [], []
         actions = [with_topic(each, topic) for each in self._reader.read_all(sentence)]
         action = actions[0]
         is_doubtful = (
@@ -134,10 +146,8 @@ class ProseTaskCollector:
         is_task = starts_with_verb(action.text) or ends_with_owner_and_date(sentence)
         # Any two of a deadline, a known verb and a member as the subject will do.
         signs = (is_dated, is_task, sentence == planned and bool(action.owners))
-        if sum(signs) > 1 and not is_doubtful:
-            self._assigned += actions
-        else:
-            self._guessed += [replace(each, selected=False) for each in actions]
+        is_firm = sum(signs) > 1 and not is_doubtful
+        return (actions, []) if is_firm else ([], actions)
 
 
 def _is_statement(sentence: str) -> bool:
@@ -154,6 +164,15 @@ def _subject_of(sentence: str, before: str, people: NameRecogniser) -> str:
     """Return what "it" means in a task, from the clause or sentence before it."""
     clause, writers_task, _ = sentence.partition(", I")
     return prose.only_noun(clause if writers_task else before, people)
+
+
+def _antecedent(sentence: str, before: str, people: NameRecogniser) -> tuple[str, ...]:
+    """Return who "He will…" means, if the sentence before is about only one member."""
+    subject = _SUBJECT.match(before)
+    if not (subject and vocabulary.mentions("^s?he", sentence)):
+        return ()
+    is_alone = not any(map(str.isupper, before[subject.end() :]))
+    return (subject[0],) if is_alone and people.are_members(subject[0]) else ()
 
 
 def _topic_of(line: NotesLine, previous: str) -> str:

@@ -55,7 +55,7 @@ EXTENSION = (
 )
 CHANGE = any_of(rf"""{HANDOVER}, postpon\w+, delayed, pushed, slipped, extended, moved,
     slips? to, needs? (?:(?:{_AMOUNT}) more|another) (?:week|month)s?,
-    held over, new (?:date|deadline|time), needs? (?:until|till), more time,
+    held over, new (?:date|deadline|time), (?:needs?|time) (?:until|till), more time,
     try(?:ing)? again, we (?:move|push|shift|extend) (?:it|this|that|them)""")
 _RESULT = f"{vocabulary.DONE}|(?!{CHANGE}){PAST}"
 DAY = rf"\d\d?(?:th|[./] ?\d+|(?: of)? (?:{'|'.join(month_abbr[1:]).lower()})\w*)"

@@ -311,9 +311,9 @@ DECIDED = _any("""(?:we|it was|it
     beschlie(?:ss|ß)t, vereinbart, einstimmig, besloten, afgesproken, besluit
     (?:om|dat), (?:is|gaat) akkoord, se
     (?:acuerda|acordo|decide|decidio|aprueba|aprobo)""")
-IT_WAS_DECIDED = _any("""it is decided,
-    it was(?: [a-z]+ly| also| then| therefore| further){0,2}
-    (?:decided|agreed), (?:a |the )?decision was (?:made|taken) (?:to|that),
+IT_WAS_DECIDED = _any("""it (?:is|was|has been)
+    (?:(?:[a-z]+ly|also|then|therefore|further) ){0,2}(?:decided|agreed),
+    (?:a |the )?decision was (?:made|taken) (?:to|that),
     il a ete (?:decide|convenu), (?:l'equipe|le groupe) a decide, nous avons decide,
     es wurde (?:beschlossen|vereinbart),
     (?:das team|die gruppe) (?:beschloss|hat beschlossen), wir haben beschlossen,
