@@ -1,10 +1,13 @@
 """The group's actions as they stood after a meeting, for the end of its minutes."""
 
+import html
+import re
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from bot.domain.actions import ALL_CLUSTERS, ActionItem, ActionStatus
+from bot.domain.actions.numbers import listed_numbers
 from bot.domain.actions.statements import (
     ActionCancelReason,
     Statement,
@@ -15,11 +18,13 @@ from bot.domain.actions.statements import (
     owners_of,
     unrecorded,
 )
+from bot.domain.common.folding import letters_only
 from bot.domain.common.text import series
 from bot.domain.minutes.edits import from_notes
 from bot.domain.minutes.history import History
 from bot.domain.minutes.models import ActionRow, MinutesSource
 
+_ROW = re.compile(r"(?m)^\| (A-\d[^|]*) \| ([^|]+) \|")
 _VOID = {ActionCancelReason.REPLACED, ActionCancelReason.OMITTED}
 _CLOSED = {ActionStatus.DONE: "Done", ActionStatus.CANCELLED: "Dropped"}
 
@@ -36,6 +41,7 @@ def action_rows_of(
     """
     reported = {n for each in (*record.actions, *record.read_out) for n in each.numbers}
     reported.update(each.action for each in history.own if each.action)
+    reported.update(_in_typed_tables(record, history))
     groups = defaultdict(list)
     day = record.meeting.starts_local.date()
     for number, current in sorted(history.actions.items()):
@@ -53,6 +59,16 @@ def action_rows_of(
     for copies in groups.values():
         for part in _by_due_date(copies):
             yield _row(part, record, history, names)
+
+
+def _in_typed_tables(record: MinutesSource, history: History) -> Iterator[int]:
+    """Yield the actions that have a row in the text, with their number and title."""
+    for number_cell, text in _ROW.findall(record.newest.body if record.newest else ""):
+        words = letters_only(html.unescape(text))
+        for number in listed_numbers(number_cell)[0]:
+            action = history.actions.get(number)
+            if action and words == letters_only(full_text(action)):
+                yield number
 
 
 def _as_of_meeting(
@@ -112,7 +128,7 @@ def _row(
     return ActionRow(
         numbers=numbers,
         text=full_text(action),
-        owner=owner or _written_owner(action, said, history),
+        owner=owner or written_owner(action, history, said),
         due=action.due_on,
         status=_status(copies, names),
         written=frozenset(each.read_text for each in said if each.read_text),
@@ -122,10 +138,10 @@ def _row(
     )
 
 
-def _written_owner(
-    action: ActionItem, said: Sequence[Statement], history: History
+def written_owner(
+    action: ActionItem, history: History, said: Sequence[Statement] = ()
 ) -> str:
-    """Return the name that these minutes, or else earlier ones, give an outsider."""
+    """Return an outsider's name from what is ``said``, or else from earlier minutes."""
     earlier = [
         each
         for each in in_force(history.by_action[action.number])

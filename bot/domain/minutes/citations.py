@@ -24,6 +24,7 @@ _SEVERAL_SUBJECTS = re.compile(
 )
 _NO_SUBJECT = "has have was were she he already now"
 _OPENING_WORDS = 4
+_MAX_LIST = 200
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -94,6 +95,12 @@ def has_other_subject(remark: str, title: str, key_of: Callable[[str], str]) -> 
 def cites_number(text: str) -> bool:
     """Whether a text has the number of any action."""
     return bool(_NUMBER.search(text))
+
+
+def cited_numbers(text: str) -> set[int]:
+    """Return the numbers of all actions that a text cites."""
+    lists = (text[each.start() :][:_MAX_LIST] for each in _NUMBER.finditer(text))
+    return {number for each in lists for number in listed_numbers(each)[0]}
 
 
 def after_title(text: str, title: str) -> str | None:

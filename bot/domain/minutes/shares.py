@@ -4,8 +4,10 @@ import re
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 
+from bot.domain.minutes.citations import cited_numbers, cites_number
 from bot.domain.minutes.completion import Progress, is_unfinished
 from bot.domain.minutes.corrections import action_values
+from bot.domain.minutes.drafts import NotesItem
 from bot.domain.minutes.history import History
 from bot.domain.minutes.notes import signals
 from bot.domain.minutes.notes.vocabulary import mentions
@@ -32,6 +34,7 @@ _ALL_IN = (
 _EXCEPT = rf"[^.;]{{0,60}}? (?:except(?: for)?|apart from) {_NAMES}"
 _MISSING = rf"\b[Oo]nly {_NAMES} (?:is |are )?(?:still )?missing"
 _SOMETHING_ELSE = "reminder|apolog(?:y|ies)|questions?(?= about| on)"
+_EVERY_COPY = r"all|every\w*|each|others|rest|except|only"
 _MAX_REPORT = 1000
 
 
@@ -59,6 +62,15 @@ def split_by_cluster(
         is_dropped = report.progress is Progress.PROBABLY_DROPPED
         progress = report.progress if is_dropped else Progress.OPEN
         yield _only_for(rest, replace(report, progress=progress), history)
+
+
+def narrow_to_cited(action: NotesItem, text: str, history: History) -> NotesItem:
+    """Return only the copies that a text cites by number, if it cites some of them."""
+    lines = filter(cites_number, text.split("\n"))
+    on_some = (line for line in lines if not mentions(_EVERY_COPY, line))
+    cited = cited_numbers("\n".join(on_some))
+    numbers = tuple(number for number in action.numbers if number in cited)
+    return _with_copies(action, numbers or action.numbers, history)
 
 
 def _finished(
@@ -93,10 +105,15 @@ def _is_firm(clause: str) -> bool:
 
 def _only_for(numbers: tuple[int, ...], report: Report, history: History) -> Report:
     """Return a report that is about only these copies of its action."""
-    if numbers == report.action.numbers:
-        return report
+    return replace(report, action=_with_copies(report.action, numbers, history))
+
+
+def _with_copies(
+    action: NotesItem, numbers: tuple[int, ...], history: History
+) -> NotesItem:
+    if numbers == action.numbers:
+        return action
     copies = [history.actions[number] for number in numbers]
     owners = tuple(copy.owner for copy in copies if copy.owner)
     values = replace(action_values(copies), owners=owners)
-    action = replace(report.action, numbers=numbers, result=values)
-    return replace(report, action=action)
+    return replace(action, numbers=numbers, result=values)

@@ -9,6 +9,7 @@ from bot.domain.common.permissions import Permission
 from bot.domain.group.cluster_profiles import sort_clusters
 from bot.domain.meetings import Meeting, MinutesStatus
 from bot.domain.minutes import MinutedAction, MinutesSource, minuted_actions
+from bot.domain.minutes.action_table import written_owner
 from bot.domain.minutes.candidates import candidates_of
 from bot.domain.minutes.documents import GroupDesign, MinutesTemplate
 from bot.domain.minutes.keys import CirculatedKey
@@ -121,4 +122,6 @@ def _open_actions(work: UnitOfWork, meeting: Meeting) -> Iterator[MinutedAction]
     for candidate in candidates_of(history):
         if not candidate.is_later:
             copies = [copy for copy in candidate.copies if copy.is_open]
-            yield from minuted_actions(copies, names=names, clusters=history.clusters)
+            for row in minuted_actions(copies, names=names, clusters=history.clusters):
+                owner = row.owner or written_owner(row.action, history)
+                yield replace(row, owner=owner)

@@ -182,3 +182,11 @@ def test_subject_that_fits_two_actions_closes_neither(database):
     )
 
     assert changes(group, "The chapter and the invitations are done.") == {(4,): "done"}
+
+
+def test_number_of_one_clusters_copy_reports_on_that_copy(database):
+    group = after_first_minutes(database, "Action: All to send the logos")
+
+    assert changes(group, "A-2 received") == {(2,): "done"}
+    (item,) = group.preview(2, "A-1 Logos: all clusters have sent them").draft.to_review
+    assert item.numbers == (1, 2)

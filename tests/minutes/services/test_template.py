@@ -453,3 +453,21 @@ def test_wrong_weekday_does_not_move_a_date(group):
     text = "Action: Anna to send the map by Friday 12 May"
 
     assert group.preview(2, text).draft.items[0].due == date(2027, 5, 12)
+
+
+def test_action_cancelled_after_the_download_is_printed_as_dropped(group):
+    text = group.template(2)
+    group.do(actions.cancel, number=1, reason="No trip")
+
+    group.save(2, after(text, "Decision", "Buy a bike"))
+
+    assert "| Tallinn Health Cluster | 1 June 2027 | Dropped |" in group.printed(2)
+    assert "Not tracked" not in group.printed(2)
+
+
+def test_owner_who_has_not_joined_is_named_without_a_question(database):
+    group = after_first_minutes(database, "Action: Marta Ruiz to print the flyer")
+    text = group.template(2)
+
+    assert "| A-1 | Print the flyer | Marta Ruiz |" in text
+    assert not group.preview(2, write(text, "No reply", 2, "X")).draft.items

@@ -27,7 +27,7 @@ from bot.domain.minutes.notes.vocabulary import mentions
 from bot.domain.minutes.plain_changes import with_plain_changes
 from bot.domain.minutes.report_items import continues_task, is_report, sets_task
 from bot.domain.minutes.reports import Report, find_reports
-from bot.domain.minutes.shares import split_by_cluster
+from bot.domain.minutes.shares import narrow_to_cited, split_by_cluster
 from bot.domain.minutes.text_changes import is_new_text
 from bot.services.group import owners
 from bot.services.group.owners import SlackNames
@@ -234,6 +234,8 @@ def _reports(
 ) -> list[Report]:
     is_ours = all(each.ours_in(each.copies[0].ref) for each in candidates_of(history))
     text = draft.searched_text
+    if is_ours:
+        actions = [narrow_to_cited(action, text, history) for action in actions]
     return [*find_reports(text, actions, draft.items, key_of, reads_numbers=is_ours)]
 
 

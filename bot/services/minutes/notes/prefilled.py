@@ -62,7 +62,7 @@ def mark(
         if all(each.id <= max(ids) for each in said):  # it may be printed as it is now
             copies = (history.actions[number] for number in numbers)
             printed += minuted_actions(copies, names=names, clusters=history.clusters)
-        prefilled = _prefilled(action, printed)
+        prefilled = _prefilled(action, [*printed, *_for_outsiders(printed, said)])
         is_fresh = prepared_at is not None and not any(
             each.is_minuted and prepared_at < each.at < history.blank.at
             for each in in_force(said)
@@ -190,6 +190,14 @@ def _before_later_corrections(known: Sequence[Statement]) -> list[Statement]:
         else replace(each, replaced_by=None)
         for each in known
     ]
+
+
+def _for_outsiders(
+    rows: Sequence[MinutedAction], said: Sequence[Statement]
+) -> list[MinutedAction]:
+    """Return the rows without an owner, with each name that minutes have given them."""
+    unassigned = (row for row in rows if not row.owner)
+    return [replace(row, owner=each.owner_text) for row in unassigned for each in said]
 
 
 def _prefilled(
