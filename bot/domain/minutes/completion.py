@@ -9,14 +9,18 @@ from bot.domain.minutes.notes.loose import may_decide
 from bot.domain.minutes.notes.phrases import any_of
 from bot.domain.minutes.notes.prose import split_statements
 from bot.domain.minutes.notes.vocabulary import mentions
-from bot.domain.minutes.task_results import results_of, states_drop, states_result
+from bot.domain.minutes.task_results import (
+    FINISHED,
+    results_of,
+    states_drop,
+    states_result,
+)
 from bot.domain.minutes.task_words import (
     last_step,
     main_stems,
     stems,
 )
 
-FINISHED = "(?:done|completed?|finished)"
 # "Drafted and will be sent" is one statement of how a task stands.
 _NEXT_CLAUSE = re.compile(
     r"(?<=[,.]) | (?=and (?![^,.]*so far)"
@@ -100,6 +104,16 @@ class Progress(Enum):
     DONE = auto()
     PROBABLY_DROPPED = auto()
     DROPPED = auto()
+
+    @property
+    def may_be_done(self) -> bool:
+        """Whether the task is certainly or probably done."""
+        return self in {Progress.DONE, Progress.PROBABLY_DONE}
+
+    @property
+    def may_be_dropped(self) -> bool:
+        """Whether the task is certainly or probably dropped."""
+        return self in {Progress.DROPPED, Progress.PROBABLY_DROPPED}
 
 
 def states_progress(text: str) -> bool:

@@ -8,7 +8,6 @@ from itertools import pairwise, takewhile
 
 from bot.domain.minutes.approvals import Approval, only_approves_minutes
 from bot.domain.minutes.completion import (
-    FINISHED,
     Progress,
     is_unfinished,
     only_looks_ahead,
@@ -22,6 +21,7 @@ from bot.domain.minutes.notes.vocabulary import mentions
 from bot.domain.minutes.report_items import continues_task, verb_of
 from bot.domain.minutes.report_matching import assign, evidence_for
 from bot.domain.minutes.report_passages import Passage, Sentence, read_passages
+from bot.domain.minutes.task_results import FINISHED
 from bot.domain.minutes.task_words import stems
 
 _APPROVED = "approved|adopted|accepted|confirmed|agreed|ok"

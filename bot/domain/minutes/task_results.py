@@ -17,32 +17,33 @@ from bot.domain.minutes.task_words import (
 
 _IS = r"(?:(?<=is )|(?<=are )|(?<=now )|(?<=all ))"
 _DONE = "done|did|fulfilled|sorted"
-_FINISHED = "completed?|finished|finali[sz]ed|wrapped up"
+_COMPLETED = "completed?|finished|finali[sz]ed|wrapped up"
+FINISHED = f"(?:done|{_COMPLETED})"
 _RECEIVED = any_of(rf"""rec(?:ei|ie)ved, arrived, c[ao]me in, delivered, handed in,
     {_IS}in(?! (?!now|and)\w)""")
 _PUBLISHED = any_of(f"published, live, online, uploaded, posted, {_IS}up(?! to| for)")
 _SENT = any_of(rf"""sent, circulated, distributed, shared, submitted, e?mailed,
     (?:went|gone) (?:out|round|around|off|in), {_IS}out(?! of| for)""")
 _COLLECTS = "get collect gather obtain request"
-_PRODUCED = f"{_FINISHED}|ready|written|{_PUBLISHED}|{_SENT}|{_RECEIVED}"
+_PRODUCED = f"{_COMPLETED}|ready|written|{_PUBLISHED}|{_SENT}|{_RECEIVED}"
 # By a task's verb, what else shows that it is done. A finished text is not yet sent.
 _RESULTS = {
     "write draft prepare make create set build design compile produce draw put": (
         _PRODUCED
     ),
     "complete finish finalise finalize": (
-        rf"{_FINISHED}|ready|final(?! \w)|{_PUBLISHED}"
+        rf"{_COMPLETED}|ready|final(?! \w)|{_PUBLISHED}"
     ),
     "send circulate distribute share submit forward email provide deliver": (
         f"{_SENT}|{_RECEIVED}"
     ),
     "publish upload post launch": f"{_PUBLISHED}|launched|{_IS}out",
-    _COLLECTS: f"{_FINISHED}|got|collected|{_RECEIVED}",
+    _COLLECTS: f"{_COMPLETED}|got|collected|{_RECEIVED}",
     "book reserve secure fix schedule arrange confirm find": (
-        f"{_FINISHED}|booked|reserved|secured|confirmed|fixed"
+        f"{_COMPLETED}|booked|reserved|secured|confirmed|fixed"
     ),
-    "look search": f"{_FINISHED}|found",
-    "hold run host organise organize": f"{_FINISHED}|held|ran|(?:took|taken) place",
+    "look search": f"{_COMPLETED}|found",
+    "hold run host organise organize": f"{_COMPLETED}|held|ran|(?:took|taken) place",
     "talk speak meet contact call approach": "talked|spoken?|met|contacted|took place",
 }
 _PRODUCTS = {
@@ -85,7 +86,7 @@ _BREAK = re.compile(
     r"[,;:.!()]| [-\u2013>]+ | and (?=\w+ \w|\w+ed\b)| so | which | because "
     r"| (?:says|said|told|reported|confirmed|informed|me|us) that "
 )
-_FINISHED_AFTER_LABEL = re.compile(rf"(?i)(?::| -) (?:{_FINISHED})")
+_FINISHED_AFTER_LABEL = re.compile(rf"(?i)(?::| -) (?:{_COMPLETED})")
 _NAME = re.compile(r"[A-ZÀ-Þ]\w*(?: +[A-ZÀ-Þ]\w*)?")
 _PRONOUNS = re.compile(
     r"(?i)\b(?:I|me|we|s?he|they|it|them|this|that|my|all(?: \d+(?= *$))?|and|the"
@@ -100,7 +101,7 @@ def results_of(task: str) -> str:
     """Return a pattern for the words that say that a task is finished."""
     verb = _verb_of(task)
     others = (words for verbs, words in _RESULTS.items() if verb in set_of(verbs))
-    return f"{_DONE}|{_past_of(task)}|{next(others, _FINISHED)}"
+    return f"{_DONE}|{_past_of(task)}|{next(others, _COMPLETED)}"
 
 
 def states_result(sentence: str, task: str) -> bool:
@@ -113,7 +114,7 @@ def states_result(sentence: str, task: str) -> bool:
         return False
     words = results_of(task)
     if names_verb or _FINISHED_AFTER_LABEL.search(sentence):
-        words += f"|{_FINISHED}"
+        words += f"|{_COMPLETED}"
     found = (*_objects(words, sentence, task), *_products(sentence, task))
     return any(names_task(each, task) for each in found)
 

@@ -8,24 +8,17 @@ from datetime import date
 
 from bot.domain.actions import ActionStatus
 from bot.domain.actions.models import FINISHED
-from bot.domain.actions.numbers import listed_numbers
 from bot.domain.meetings import Meeting
-from bot.domain.minutes import outcomes, questions
+from bot.domain.minutes import outcomes, questions, reported_items
 from bot.domain.minutes.candidates import Candidate, candidates_of
-from bot.domain.minutes.citations import after_title
 from bot.domain.minutes.comment_cells import with_hints
 from bot.domain.minutes.completion import Progress, is_unfinished
 from bot.domain.minutes.corrections import action_values
 from bot.domain.minutes.drafts import NotesDraft, NotesItem
 from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import ItemValues, NotesItemKind
-from bot.domain.minutes.notes import signals
 from bot.domain.minutes.notes.duplicates import keywords
-from bot.domain.minutes.notes.people import starts_with_verb
-from bot.domain.minutes.notes.prose import reports_ongoing_work
-from bot.domain.minutes.notes.vocabulary import mentions
 from bot.domain.minutes.plain_changes import with_plain_changes
-from bot.domain.minutes.report_items import continues_task, is_report, sets_task
 from bot.domain.minutes.reports import Report, find_reports
 from bot.domain.minutes.shares import narrow_to_cited, split_by_cluster
 from bot.domain.minutes.text_changes import is_new_text
@@ -39,15 +32,14 @@ from storage.actions import records as action_rows
 # More would not fit in a message once all are ticked.
 _MAX_TO_REVIEW = 15
 _SHARE_OF_WORDS = 0.3
-_FINISHED = {Progress.DONE, Progress.PROBABLY_DONE}
-_DROPPED = {Progress.DROPPED, Progress.PROBABLY_DROPPED}
 
 
 def with_reports(
     work: UserUnitOfWork, draft: NotesDraft, meeting: Meeting | None, names: SlackNames
 ) -> NotesDraft:
     """Return a draft with its checklist, and the cancellations and changes reported."""
-    citing = [] if draft.is_template else [*filter(_may_only_cite, draft.items)]
+    free_items = () if draft.is_template else draft.items
+    citing = [*filter(reported_items.may_only_cite, free_items)]
     cited = (number for item in citing for number in (*item.numbers, *item.choices))
     numbers = [*{*_open_numbers(work), *cited}]
     if not numbers:
@@ -58,8 +50,8 @@ def with_reports(
     key_of = note_items.member_keys(work, owners.index_of(work, names))
     if citing:
         found = _reports(draft, [*map(_closing_item, earlier)], history, key_of)
-        draft = _without_citations(draft, found)
-    stated = _stated_numbers(draft)
+        draft = reported_items.without_citations(draft, found)
+    stated = reported_items.stated_numbers(draft)
     others = (item for item in still_open if stated.isdisjoint(item.numbers))
     actions = sorted(others, key=lambda item: item.outcome.due or date.max)
     text = "" if draft.is_template else draft.searched_text
@@ -70,13 +62,17 @@ def with_reports(
         for report in _reports(draft, actions, history, key_of)
         for part in split_by_cluster(report, history, key_of)
     ]
-    follow_ups = (_as_follow_up(item, reports) for item in draft.items)
+    follow_ups = (reported_items.as_follow_up(item, reports) for item in draft.items)
     draft = replace(draft, items=tuple(follow_ups))
-    closing = [each for each in reports if not _has_own_item(each.action, draft)]
+    closing = [
+        each for each in reports if not reported_items.has_own_item(each.action, draft)
+    ]
     changes = _changes(work, draft, reports, key_of)
     cancelled = _cancellations(work, draft, closing)
     changed = {item.numbers for item in (*changes, *cancelled)}
-    kept = (_unless_reported(item, reports, changed) for item in draft.items)
+    kept = (
+        reported_items.unless_reported(item, reports, changed) for item in draft.items
+    )
     return replace(
         draft,
         items=(*changes, *filter(None, kept), *cancelled),
@@ -109,8 +105,9 @@ def with_new_reports(
     reports = _reports(draft, earlier, history, key_of)
     fresh = [r for r in reports if is_new_text(r.cited_as + r.text, draft.changes)]
     old = [report for report in reports if report not in fresh]
-    draft = _without_citations(_as_before(draft, old, history, seen), fresh)
-    unstated = {*numbers} - _stated_numbers(draft)
+    draft = reported_items.as_before(draft, old, history, seen)
+    draft = reported_items.without_citations(draft, fresh)
+    unstated = {*numbers} - reported_items.stated_numbers(draft)
     new = [
         part
         for report in fresh
@@ -123,7 +120,9 @@ def with_new_reports(
         *_reopenings(work, draft, fresh, history, key_of),
     )
     changed = {item.numbers for item in changes}
-    kept = (_unless_reported(item, fresh, changed) for item in draft.items)
+    kept = (
+        reported_items.unless_reported(item, fresh, changed) for item in draft.items
+    )
     return replace(
         draft,
         items=(*changes, *filter(None, kept)),
@@ -140,7 +139,7 @@ def _reopenings(
 ) -> list[NotesItem]:
     """Reopen what these minutes have closed, if its report now says otherwise."""
     closed = {each.action for each in history.own if each.closes}
-    closed -= _stated_numbers(draft)
+    closed -= reported_items.stated_numbers(draft)
     unfinished = [
         each
         for each in reports
@@ -153,7 +152,11 @@ def _reopenings(
     removed = html.unescape("\n".join(each.before for each in draft.changes))
     actions = [each.action for each in unfinished]
     old = find_reports(removed, actions, (), key_of)
-    misreported = [each.action for each in old if each.progress in _FINISHED | _DROPPED]
+    misreported = [
+        each.action
+        for each in old
+        if each.progress.may_be_done or each.progress.may_be_dropped
+    ]
     corrected = [each for each in unfinished if each.action in misreported]
     changes = _changes(work, draft, corrected, key_of)
     changed = {item.numbers for item in changes}
@@ -166,28 +169,6 @@ def _reopenings(
         return changes
     reopened, _ = _described(work, draft, rows)
     return [*changes, *reopened.items]
-
-
-def _as_before(
-    draft: NotesDraft,
-    reports: Sequence[Report],
-    history: History,
-    seen: Collection[ItemValues],
-) -> NotesDraft:
-    """Leave out the items of unchanged reports that the saved minutes left out."""
-    texts = {each.text for each in seen}
-    answered = {each.action for each in history.own if each.is_added_by_hand}
-    listed = {each.action for each in history.own} - answered
-
-    def is_kept(item: NotesItem) -> bool:
-        is_reported = any(item in r.items or _only_cites(item, r) for r in reports)
-        # Its line would replace the answer about that action.
-        if answered.intersection(item.numbers) and not item.is_decision:
-            return not (is_reported or item.is_mention)
-        is_saved = item.cells.text in texts or listed.intersection(item.numbers)
-        return bool(is_saved) or not is_reported
-
-    return replace(draft, items=tuple(filter(is_kept, draft.items)))
 
 
 def with_unanswered_changes(
@@ -239,39 +220,6 @@ def _reports(
     return [*find_reports(text, actions, draft.items, key_of, reads_numbers=is_ours)]
 
 
-def _without_citations(draft: NotesDraft, reports: Sequence[Report]) -> NotesDraft:
-    """Leave out the item of a line like "A-2 in progress", which is only a report."""
-    items = (i for i in draft.items if not any(_only_cites(i, r) for r in reports))
-    return replace(draft, items=tuple(items))
-
-
-def _may_only_cite(item: NotesItem) -> bool:
-    is_known = item.row or item.numbers or item.choices or item.is_review
-    return bool(is_known) and not (item.is_decision or item.is_done)
-
-
-def _only_cites(item: NotesItem, report: Report) -> bool:
-    """Whether an item has a report as its text, or else changes nothing."""
-    if not _may_only_cite(item):
-        return False
-    action = report.action
-    remark = after_title(item.cells.text, action.outcome.text)
-    if remark == "":
-        has_status = item.is_open or item.is_carried_forward
-        has_change = any(getattr(item, name) for name in item.changed_fields)
-        return item.numbers == action.numbers and not (has_status or has_change)
-    has_number = not {*action.numbers}.isdisjoint(listed_numbers(item.row or "")[0])
-    is_report = not item.numbers or "text" in item.changed_fields
-    is_numbered_report = has_number and is_report and not sets_task(item)
-    return report.is_cited and bool(remark or is_numbered_report)
-
-
-def _stated_numbers(draft: NotesDraft) -> set[int]:
-    """Return the actions about which a ticked item says something."""
-    ticked = (item for item in draft.items if item.selected and not item.is_decision)
-    return {n for item in ticked if not _is_mention(item) for n in item.records}
-
-
 def _checklist(
     actions: Sequence[NotesItem],
     reports: Sequence[Report],
@@ -307,7 +255,7 @@ def _cancellations(
     work: UserUnitOfWork, draft: NotesDraft, reports: Sequence[Report]
 ) -> tuple[NotesItem, ...]:
     """Return an item that cancels each action that is no longer needed."""
-    dropped = [each for each in reports if each.progress in _DROPPED]
+    dropped = [each for each in reports if each.progress.may_be_dropped]
     if not dropped:
         return ()
     rows = [replace(each.action, is_cancelled=True, selected=True) for each in dropped]
@@ -350,80 +298,6 @@ def _changes(
         for item in asked
         if item.is_asked or (item.changed_fields and (item.due or item.owners))
     ]
-
-
-def _as_follow_up(item: NotesItem, reports: Sequence[Report]) -> NotesItem:
-    """Don't ask whether a new task is an action that the notes report as finished."""
-    if item.is_done or any(item in each.items for each in reports):
-        return item
-    finished = {
-        number
-        for each in reports
-        if each.progress in _FINISHED
-        for number in each.action.numbers
-    }
-    choices = {n: values for n, values in item.choices.items() if n not in finished}
-    return replace(item, choices=choices)
-
-
-def _unless_reported(
-    item: NotesItem, reports: Sequence[Report], changed: Collection[tuple[int, ...]]
-) -> NotesItem | None:
-    """Drop an item that is only a report; untick it if a resend would tick it."""
-    own = [each.action.numbers for each in reports if item in each.items]
-    is_change = any(numbers in changed for numbers in own)
-    if _only_alters(item, reports):
-        return None
-    if item.is_decision:
-        return _unticked(item) if is_change and not item.selected else item
-    if _is_mention(item) and (is_change or (own and item.has_free_status)):
-        return None
-    is_stated = item.numbers or item.row or item.is_cancelled
-    is_handover = mentions(f"^{signals.HANDOVER}", item.text) or continues_task(item)
-    if is_stated or not (is_change or (own and (is_handover or is_report(item)))):
-        return item
-    if (is_change and (is_handover or not sets_task(item))) or item.has_free_status:
-        return None
-    is_remark = item.is_review or reports_ongoing_work(item.text) or not item.owners
-    return (
-        None if item.is_done or (is_remark and not item.selected) else _unticked(item)
-    )
-
-
-def _only_alters(item: NotesItem, reports: Sequence[Report]) -> bool:
-    """Whether an item only repeats that an action is postponed or dropped."""
-    is_stated = item.numbers or item.row or (item.is_decision and item.selected)
-    if is_stated or starts_with_verb(item.text):
-        return False
-    own = {each.progress for each in reports if item in each.items}
-    if own & _DROPPED:
-        return mentions(signals.CALLED_OFF, item.text)
-    is_postponed = mentions(signals.CHANGE, item.text) and not item.is_decision
-    return Progress.OPEN in own and is_postponed
-
-
-def _unticked(item: NotesItem) -> NotesItem:
-    return replace(
-        item,
-        selected=False,
-        choices={},
-        questions=(),
-        is_untouched=False,
-        is_unread=False,
-    )
-
-
-def _has_own_item(action: NotesItem, draft: NotesDraft) -> bool:
-    """Whether an action has an item, which may be unticked on purpose."""
-    own = (item for item in draft.items if not (item.is_decision or _is_mention(item)))
-    return any(number in action.numbers for item in own for number in item.records)
-
-
-def _is_mention(item: NotesItem) -> bool:
-    """Whether an item is linked to an action, and leaves any news to its report."""
-    # The news may follow a status: "ongoing, new deadline 1 March".
-    has_remark = item.is_open and bool(item.remark) and item.row is None
-    return (item.is_mention or has_remark) and item.selected and item.is_unchanged
 
 
 def _described(
