@@ -189,7 +189,8 @@ def _readable(state: Mapping[str, Any]) -> Any:
         return option["text"]["text"]
     if rich_text := state.get("rich_text_value"):
         return " ".join(to_plain_text(from_slack(rich_text)).split())
-    return forms.read_state(state)
+    is_id = state.get("selected_user") or state.get("selected_conversation")
+    return None if is_id else forms.read_state(state)
 
 
 def collapse(view: View) -> View:

@@ -191,6 +191,21 @@ def test_closed_form_offers_draft_restore(slack, convenor, chair):
     assert "Restore draft" not in str(open_modal(slack, chair, "schedule"))
 
 
+def test_draft_is_not_named_after_a_persons_id(slack, convenor, chair):
+    def open_invitation():
+        assert chair.command("/sig", "members invite", channel=CHANNEL).ok
+        return slack.wait_until(lambda: chair.view)
+
+    with convenor.deps.db.read() as session:
+        sig = sigs.by_channel(session, TEAM, CHANNEL)
+    ensure_cluster(convenor.deps.db, sig.id, "EE")
+    open_invitation()
+    chair.fill({"person": "UMEMBER", "organisation": "North Hospital"})
+    chair.close_view()
+
+    assert "Restore draft: North Hospital" in str(open_invitation())
+
+
 def saved_drafts(convenor):
     with convenor.deps.db.read() as session:
         return [row.typed for row in session.exec(select(UnsentFormRow))]

@@ -172,6 +172,23 @@ def test_other_cluster_cannot_change_invitation(group, estonia):
     assert len(group.messages("external_invited")) == 1
 
 
+def test_expired_guest_can_be_invited_again(group, estonia):
+    invite(group, estonia)
+    group.clock.moment = datetime(2027, 3, 20, tzinfo=UTC)
+
+    entry = invite(group, estonia, expires_on="2027-09-01")
+
+    assert entry.member.membership.expires_on == date(2027, 9, 1)
+    assert len(group.messages("external_invited")) == 2
+
+
+def test_new_invitation_does_not_replace_a_current_one(group, estonia):
+    invite(group, estonia)
+
+    with pytest.raises(InvalidInputError, match="already a guest"):
+        invite(group, estonia, purpose="Other advice")
+
+
 def test_warning_is_replanned_with_end_date(group, estonia):
     invite(group, estonia)
     later = LAST_DAY + timedelta(days=10)

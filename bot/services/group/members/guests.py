@@ -3,7 +3,12 @@
 from dataclasses import replace
 from datetime import date, timedelta
 
-from bot.domain.common.errors import NotAllowedError, NotFoundError, StaleVersionError
+from bot.domain.common.errors import (
+    InvalidInputError,
+    NotAllowedError,
+    NotFoundError,
+    StaleVersionError,
+)
 from bot.domain.common.form_input import FormReader, FormValues
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import LEADERS, Permission, Role
@@ -29,6 +34,9 @@ from storage.group import guests as guest_rows
 from storage.group import members as member_rows
 
 _MESSAGE_LIFETIME = timedelta(days=14)
+_ALREADY_GUEST = (
+    "This person is already a guest. You can edit their invitation in /sig members."
+)
 _STALE = (
     "Someone else has just changed this invitation. Please close this form and open "
     "it again."
@@ -84,7 +92,10 @@ def invite(
             InvitationTerms, existing, organisation=entry.organisation
         ):
             return entry
-    if (existing.version if existing else 0) != version:
+    is_renewal = existing is not None and guest_rules.has_expired(existing, work.today)
+    if existing and not (version or is_renewal):
+        raise InvalidInputError({"person": _ALREADY_GUEST})
+    if version and (existing.version if existing else 0) != version:
         raise StaleVersionError(_STALE)
     person = person or account.add(session)
     _store(work, person, terms, existing)
@@ -188,10 +199,11 @@ def _store(
         session, record_of(Membership, terms, role=Role.EXTERNAL, **identity)
     )
     guest_rows.set_organisation(session, sig_id, person.id, name=terms.organisation)
-    if existing is None:
+    is_new = existing is None or guest_rules.has_expired(existing, work.today)
+    if is_new:
         key = f"invited:{sig_id}:{person.id}:{int(work.now.timestamp())}"
         kind = MessageKind.EXTERNAL_INVITED
         work.enqueue(
             kind, person.id, to=person.user_id, key=key, until=_MESSAGE_LIFETIME
         )
-    record_change(work, "changed_invitation" if existing else "invited", person.id)
+    record_change(work, "invited" if is_new else "changed_invitation", person.id)
