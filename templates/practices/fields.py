@@ -131,7 +131,7 @@ def _cluster(context: PracticeFormContext) -> list[InputBlock]:
             options | {NO_CLUSTER: "None of these"},
             None,
             placeholder=None,
-            hint="Your practices will be credited to it.",
+            hint="It becomes your cluster, and your practices are credited to it.",
         )
     ]
 

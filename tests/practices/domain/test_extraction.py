@@ -135,6 +135,21 @@ def test_title_is_extracted(opening):
     assert content.description.endswith(BODY)
 
 
+def test_forwarded_email_loses_its_header_and_greeting():
+    header = "From: Ada Example\nSubject: Fwd: Our practice: Night nurses"
+    opening = "Hi Jo,\n\nhere is our practice for the white paper."
+
+    content = extract_practice(f"{header}\n\n{opening} {BODY}\n\nBest, Ada")
+
+    assert (content.title, content.description) == ("Night nurses", BODY)
+
+
+def test_signature_is_no_title():
+    text = f"Hi Jo,\n\n{BODY}\nResults: Fewer admissions.\n\nBest, Ada"
+
+    assert not extract_practice(text).title
+
+
 @pytest.mark.parametrize(
     "opening",
     [

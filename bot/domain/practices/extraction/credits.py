@@ -30,6 +30,8 @@ _COVERING_NOTE = re.compile(
     r"(?:\s+(?:here(?: is|.s)|please find|below is|attached is)"
     r"[^.:\d\n]{,60}[.:]?)? *\n"
 )
+_MAIL_HEADER = re.compile(r"(?i)\s*+(?:(?:from|sent|date|to|cc|subject): .*\n)+")
+_SUBJECT = re.compile(r"(?im)^subject: (?:(?:re|fwd?): )*(.*)")
 _FROM_US = "(?:(?:from|for) us|from our side|for the (?:white )?paper)"
 _OUR_PRACTICE = (
     r"(?:(?:(?:I|we)(?: want| would like|.d like) to (?:share|submit)"
@@ -40,7 +42,8 @@ _SOMETHING_FROM_US = (
     rf"(?:something|here(?: is|.s)|an example|one)(?: \w+){{,12}} {_FROM_US}"
 )
 _WISH_TO_SHARE = re.compile(
-    rf"(?i)^(?:{_OUR_PRACTICE}|{_SOMETHING_FROM_US})(?: ?:| [-\u2013])\s++(?=\S)"
+    rf"(?i)^(?:(?:{_OUR_PRACTICE}|{_SOMETHING_FROM_US})(?: ?:| [-\u2013])"
+    rf"|(?!our){_OUR_PRACTICE}\.)\s++(?=\S)"
 )
 # Unlike a link or an address.
 _PLAIN_WORD = re.compile(r"[^\W\d_][\w'\u2019-]*[,:]?\s")
@@ -51,14 +54,25 @@ _MAX_DETAIL_WORDS = 8
 
 
 def split_covering_note(text: str) -> tuple[list[str], str]:
-    """Return a message's greeting, if it has one, and the text below it."""
-    text, wishes = _WISH_TO_SHARE.subn("", text)
-    if wishes and _PLAIN_WORD.match(text) and text.split()[0].islower():
-        text = text[0].upper() + text[1:]
-    note = _COVERING_NOTE.match(text)
+    """Return a message's header and greeting, and its subject with the text below."""
+    text = _without_wish(text)
+    header = _MAIL_HEADER.match(text)
+    note = _COVERING_NOTE.match(text, header.end() if header else 0)
     if note is None:
         return [], text
-    return [" ".join(note[0].split())], text[note.end() :]
+    head = text[: note.start()]
+    subjects = [f"Subject: {_without_wish(each)}" for each in _SUBJECT.findall(head)]
+    fields = filter(None, _SUBJECT.sub("", head).strip().split("\n"))
+    body = _without_wish(text[note.end() :].lstrip("\n"))
+    return [*fields, " ".join(note[0].split())], "\n\n".join([*subjects, body])
+
+
+def _without_wish(text: str) -> str:
+    """Remove an opening such as "Here is our practice:"."""
+    text, wishes = _WISH_TO_SHARE.subn("", text)
+    if wishes and _PLAIN_WORD.match(text) and text.split()[0].islower():
+        return text[0].upper() + text[1:]
+    return text
 
 
 def split_credits(
@@ -78,7 +92,7 @@ def split_credits(
         bylines = [
             line
             for line in lines
-            if line == authors or _is_byline(line) or _is_signature(line)
+            if line == authors or _is_byline(line) or is_signature(line)
         ]
         credit_lines += [*labelled, *bylines]
         if rest.heading in bylines:
@@ -130,7 +144,7 @@ def _is_sign_off(words: str) -> bool:
     return bool(is_known) and words.endswith(",")
 
 
-def _is_signature(line: str) -> bool:
+def is_signature(line: str) -> bool:
     words, comma, name = line.partition(",")
     return name.istitle() and _is_sign_off(words + comma)
 

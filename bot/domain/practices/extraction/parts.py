@@ -15,7 +15,11 @@ from bot.domain.practices.extraction.asides import (
     with_sidebars,
     with_subheadings,
 )
-from bot.domain.practices.extraction.credits import split_covering_note, split_credits
+from bot.domain.practices.extraction.credits import (
+    is_signature,
+    split_covering_note,
+    split_credits,
+)
 from bot.domain.practices.extraction.outline import TextSection, sections_of
 from bot.domain.practices.extraction.tables import text_of
 from bot.domain.practices.extraction.titles import (
@@ -48,7 +52,7 @@ def text_parts(text: str, *, known_title: str | None = None) -> TextParts:
     greeting, text = split_covering_note(text)
     whole = sections_of(text if known_title is not None else with_title_apart(text))
     title, sections = split_title(whole)
-    if known_title not in {None, title}:
+    if known_title not in {None, title} or is_signature(title):
         title = ""
         sections = whole
     links = facts.links([s for s in sections if s.topic not in BACKGROUND_TOPICS])
