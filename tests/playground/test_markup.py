@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.playground import validation
-from bot.playground.people.markup import from_markup, to_markup
+from bot.playground.people.markup import extract_tables, from_markup, to_markup
 
 WORDS = st.text("ab *_~`-1.>•", min_size=1, max_size=12).map(str.strip).filter(bool)
 MARKUP = """\
@@ -26,6 +26,14 @@ See https://example.org/a"""
 @pytest.fixture
 def workspace(slack):
     return slack.workspace
+
+
+@pytest.mark.parametrize(
+    ("text", "tables"),
+    [("Topic\n\tOne\n\tTwo", 0), ("a\tb\nc\td", 1), ("\tb\nc\td", 1)],
+)
+def test_only_cells_are_pasted_as_a_table(workspace, text, tables):
+    assert len(extract_tables(workspace, text)[1]) == tables
 
 
 def test_markup_round_trips(workspace):

@@ -27,7 +27,8 @@ _REFERENCE = (
     r"|(?P<phone>\+\d[\d ]{{7,15}}\d))"
     r"|@(?P<user>{names}[\w.-]*\w)|#(?P<channel>[\w-]+)"
 )
-_CELLS = re.compile(r"(?:^[^\t\n]*\t.*(?:\n|\Z)){2,}", re.MULTILINE)
+# Lines that are all merely indented with a tab are no table.
+_CELLS = re.compile(r"(?m)^(?=.*\S\t|\t.*\n.*\S\t)(?:[^\t\n]*\t.*(?:\n|\Z)){2,}")
 _EMOJI_NAMES = {character: name for name, character in EMOJI.items()}
 # Sequences with a joiner or skin tone have other names, so they are sent unchanged.
 _EMOJI = re.compile(f"(?<!\u200d)({'|'.join(_EMOJI_NAMES)})(?![\u200d\ufe0f🏻-🏿])")
