@@ -8,7 +8,7 @@ from bot.domain.common.folding import fold_aligned
 from bot.domain.common.personal_data.contact_details import contact_details
 from bot.domain.meetings import Meeting
 from bot.domain.minutes.edits import attendance_of
-from bot.domain.minutes.notes import vocabulary
+from bot.domain.minutes.notes import mail, vocabulary
 from bot.domain.scheduling.agendas import OTHER_BUSINESS
 from templates.common.text import HARD_BREAK
 from templates.minutes.markdown import editable
@@ -21,7 +21,7 @@ _GREETING = re.compile(
 )
 _SIGNATURE = (
     rf"\n{vocabulary.SIGN_OFF},?(?: *\n(?P<name>[a-z]+(?:[ -][a-z]+)?))? *"
-    r"(?P<details>(?:\n++(?!#).++){,15}?) *(?=\n*$|\n+## )"
+    r"(?P<details>(?:\n++(?!#).++){,15}?) *(?=\n*$|\n+###? )"
 )
 # Unlike a job title or an address, these may say something.
 _STATEMENT = re.compile(r"[a-z]{3}[.?!] *$|[AD]-\d|(?: [a-z]+){3}")
@@ -38,8 +38,11 @@ _FROM_AGENDA = re.compile(
     r"| — [A-Z][a-z ]+, (?:[^,\n]+, )?\d+ min(?= *$)"
     r"|(?::arrows(?:_|&#95;)counterclockwise:|\U0001f504) (?=\W*carried over)"
 )
+_SENT_FROM = re.compile(r"(?m)^(?:Sent from (?:my|Outlook)|Get Outlook for)\b.{,30}\n?")
+_EARLIER_MAIL = f"\n### {mail.EARLIER_MESSAGE}\n"
+_RECORD = re.compile(r"\([AD]-\d")
 _SUBJECT = re.compile(r"(?i)^subject: .*\n+(?=dear |hi |hello )")
-_COURTESY = re.compile(r"^(?:thanks?|many|here|please|below|as|the|we)(?= )")
+_COURTESY = re.compile(r"^(?:thanks?|many|here|please|below|as?|the|we|short)(?= )")
 _NUMBERED = re.compile(r"\d{1,2}[.)] ")
 # A recap that has lost its bullets: "Grid Fees: They rose."
 _LABELLED = re.compile(r"[A-Z][\w -]{2,50}: [A-Z].*\.")
@@ -56,9 +59,9 @@ def with_layout(text: str, meeting: Meeting) -> str:
         return text
     attendance = attendance_of(head + separator)
     known = _title_words(head, meeting)
-    lines = _without_signature(_SUBJECT.sub("", _FROM_AGENDA.sub("", notes))).split(
-        "\n"
-    )
+    notes = _without_quoted_mail(_SENT_FROM.sub("", notes))
+    text = _SUBJECT.sub("", _FROM_AGENDA.sub("", notes))
+    lines = _without_signature(text).split("\n")
     roll = []
     while lines:
         line = fold_aligned(html.unescape(lines[0]))
@@ -78,6 +81,14 @@ def with_layout(text: str, meeting: Meeting) -> str:
     # After "Dear all,", some people go on in lower case.
     notes = _COURTESY.sub(lambda word: word[0].capitalize(), notes)
     return head + separator + notes if notes else head
+
+
+def _without_quoted_mail(notes: str) -> str:
+    """Remove the shorter messages that a reply with all of the outcomes quotes."""
+    own, _, rest = notes.partition(_EARLIER_MAIL)
+    quoted, separator, after = rest.partition("\n## ")
+    is_context = _RECORD.search(own) and not _RECORD.search(quoted)
+    return own + separator + after if is_context and len(quoted) < len(own) else notes
 
 
 def _without_signature(notes: str) -> str:

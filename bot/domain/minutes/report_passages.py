@@ -35,10 +35,10 @@ _NEXT_SUBJECT = re.compile(
 _NEXT_NUMBER = re.compile(r"(?<=[,;])(?<!A-\d,)(?<!A-\d\d,) (?=(?:and )?A-\d)")
 _ADDED_TOPIC = re.compile(r" \([^()]+\)$")
 _TOPIC_END = re.compile(r"[:,] | ->? ")
-# Dates and numbers say nothing about the subject, and "not" has the stem of "note".
+# Dates and numbers say nothing about the subject, and "note" has the stem "no".
 _NO_SUBJECT = re.compile(
     rf"(?i)\b(?:{'|'.join(month_name[1:])}|next meeting"
-    r"|\w|not|all|new|until|till|before|after|\d+|one|two|three|four|five|six)\b"
+    r"|\w|not?|all|new|until|till|before|after|\d+|one|two|three|four|five|six)\b"
 )
 _NAME = re.compile(r"\b(?:[A-ZÀ-Þ]\w*|m[ey])\b")
 

@@ -338,6 +338,7 @@ def test_decision_is_ticked_whatever_introduces_it(group):
         "As the doctors are busy, we decided to meet online.",
         "It is agreed that travel is paid by the group.",
         "Teams have five people at most, this was also agreed.",
+        "White paper: the draft was approved with small changes.",
         "From now on the Chatham House rule applies.",
     ):
         (item,) = draft_of(group, text).items
@@ -361,6 +362,30 @@ def test_he_or_she_suggests_the_only_member_named_before(group):
         (item,) = draft_of(group, text).items
 
         assert (item.selected, len(item.owners)) == (False, owners), text
+
+
+def test_opinion_is_no_task(group):
+    assert not draft_of(group, "Piet finds the introduction too long.").items
+
+
+def test_head_count_with_names_is_the_attendance(group):
+    text = "Summary of today, we were only three: Anna, Jo and myself. Piet is away."
+
+    assert draft_of(group, text).attendance.present == ("ee",)
+
+
+def test_members_on_holiday_are_not_suggested_as_present(group):
+    text = "A short call. Anna and Piet are on holiday."
+
+    assert not draft_of(group, text).expected.present
+
+
+def test_no_is_not_taken_for_a_note(database):
+    group = after_first_minutes(database, "Action: Anna to send a thank-you note")
+
+    (item,) = draft_of(group, "Still no keynote.").to_review
+
+    assert not item.report
 
 
 def test_formal_undertaking_is_ticked(group):

@@ -38,6 +38,23 @@ def test_greeting_and_signature_of_an_email_are_not_printed(group):
     assert "Zora" not in text.partition("## Notes")[2]
 
 
+def test_phone_footer_and_a_quoted_message_are_not_printed(group):
+    own = "Action: Piet to pay\n\nKind regards\nZora\n\nSent from my iPhone"
+    quoted = "> On 4 Feb 2027, Jo Doe wrote:\n> I'll be late."
+
+    text = printed(group, f"{own}\n\n{quoted}")
+
+    assert not any(word in text for word in ("regards", "iPhone", "late.", "Earlier"))
+
+
+def test_longer_message_below_a_reply_is_printed(group):
+    quoted = (
+        "> On 4 Feb 2027, Jo Doe wrote:\n> We talked about the fair at some length."
+    )
+
+    assert "the fair" in printed(group, f"Action: Piet to pay\n\n{quoted}")
+
+
 def test_contact_details_in_a_signature_are_not_printed(group):
     signature = "Zora\n\nZora Quill\nCluster Manager | North Bay\nTel. +49 40 555 0123"
     signature += "\nThis e-mail is confidential. If it isn't for you, please delete it."

@@ -25,7 +25,7 @@ _SIGN_OFF = rf"{vocabulary.SIGN_OFF}(?:[,!.] ?(?P<name>[^,.!?:]*)|$)"
 _AI_NOTICE = re.compile(
     r"(?im)^[^\w\n]{0,9}Generated\sby\sAI(?:\W.{0,40}\baccuracy)?[^\w\n]{0,9}$\n?"
 )
-_EARLIER_MESSAGE = "# Earlier message"
+EARLIER_MESSAGE = "Earlier message"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -66,7 +66,7 @@ def without_headers(text: str) -> str:
     if not any(message.is_mail for message in messages):
         return text
     bodies = (_without_addresses(message.body) for message in messages)
-    return f"\n\n{_EARLIER_MESSAGE}\n\n".join(bodies)
+    return f"\n\n# {EARLIER_MESSAGE}\n\n".join(bodies)
 
 
 def resembles_header(line: str) -> bool:

@@ -47,7 +47,7 @@ _ENDS_WITH_VERDICT = (
 _IMPERSONAL = (
     rf"\b(?:{vocabulary.IT_WAS_DECIDED}(?! by (?!all))(?=,? \S+ \S)"
     r"|(?:accounts|payments?|invoices|budget|precept|report|policy|purchase|quote"
-    r"|paper|work plan)"
+    r"|paper|draft|programme|work plan)"
     r"(?: \S+){0,6}"
     r" (?:was|were) (?:\w+ and )?(?:approved|adopted|authorised)(?! by| at| in| last)"
     rf"|(?:suggested|proposed) .{{1,200}}? and {vocabulary.GROUP} agreed(?=\.?$)"
@@ -107,7 +107,7 @@ _LISTS_ABSENTEES = re.compile(
 _SEVERAL_NAMES = re.compile(r"\b[A-ZÀ-Þ]\w+(?:(?:,|,? and| &)? [A-ZÀ-Þ]\w*)+")
 _NO_ROLL_CALL = (
     f"{vocabulary.ABSENT}|{vocabulary.NOT_A_ROLL}|{vocabulary.UNDERTAKING}"
-    "|not|no|without|ill|sick|missing|sorry"
+    "|not|no|without|ill|sick|missing|sorry|away|holidays?|vacation|leave"
 )
 _PROGRESS = (
     r"(?:is|are|was|were|ha(?:s|ve))(?:n.t)?"

@@ -25,7 +25,7 @@ _STANDS = any_of("""seem, remain, lack, miss, owe, join, leave, attend, arrive, 
 NO_WORK = any_of(rf"""am, is, are, was, were, be, ha(?:s|ve|d), do(?:es)? not, \w+n.t,
     can(?:not)?, could, would, may, might, (?:{_THINKS}|{_SAYS}|{_STANDS})(?:e?s)?,
     worr(?:y|ies), tries, continues, keeps? (?:at|on), looks? forward,
-    finds? (?:it|this|that),
+    finds? (?:it|this|that|(?:\w+ ){{1,4}}(?:too|very|quite|rather) \w+),
     asks? (?:if|whether|who|what|why|how|when|where),
     (?:open|close|begin|start|end|finish)s? (?:with|at|the meeting|the call)""")
 CALLED_OFF = any_of(rf"""{vocabulary.CANCELLED}, scrapp?(?:ed)?, shelved, called off,

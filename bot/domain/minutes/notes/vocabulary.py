@@ -152,6 +152,8 @@ OTHER_HEADING = _any(f"""{NEXT_MEETING}, agenda, summary, quick recap, details, 
 PRESENT_WERE = _any("""(?:[a-z]+ ){0,2}(?:present|attending|in attendance)
     (?:today |(?:at|for|in) th[a-z]+ [a-z]+ )?(?:were|was|are),
     (?:the )?(?:participants|attendees) (?:were|included),
+    we were (?:only |just )?(?:[0-9]+|three|four|five|six|seven|eight|nine|ten)(?:
+    (?:of us|people|today))*(?=:),
     (?:the (?:meeting|call) was )?attended by, etaient presente?s,
     (?:anwesend|dabei) waren, teilgenommen haben, aanwezig waren, asistieron,
     estuvieron presentes, sont presente?s, .{0,200}con (?:la )?asistencia de,
