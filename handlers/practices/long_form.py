@@ -248,6 +248,7 @@ def _short_form(request: Request, saved: SavedForm) -> View:
         licence=saved.context.licence,
         details=saved.content if is_own_idea else None,
         requests=saved.context.remarks.get(WHOLE_PRACTICE, ()),
+        credit=request.read(practices.credit_choice, practice=saved.practice),
     )
 
 

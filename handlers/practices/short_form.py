@@ -40,6 +40,7 @@ from handlers.group.form_drafts import update_open_form, update_requirements
 from handlers.practices import long_form as long_form_handlers
 from handlers.practices.lookup import COMMAND, read_button
 from templates.common import expandable
+from templates.common.button_values import read_number
 from templates.common.forms import pack_metadata
 from templates.common.messages import Post, as_view
 from templates.group import member_modals
@@ -127,7 +128,7 @@ def open_draft(
             PracticeModalState(
                 nonce=draft.nonce or "", sig_id=draft.sig_id, draft=draft.nonce
             ),
-            draft.content,
+            draft,
             omissions,
         )
 
@@ -135,16 +136,17 @@ def open_draft(
 def _open(
     request: Request,
     state: PracticeModalState,
-    content: PracticeContent,
+    practice: Practice,
     omissions: Sequence[str] = (),
 ) -> None:
     request.open_modal(
         short_form.view(
             state,
-            ShortFormAnswers.of(content),
+            ShortFormAnswers.of(practice.content),
             licence=request.caller.sig.licence,
-            details=content,
+            details=practice.content,
             omissions=omissions,
+            credit=request.read(practices.credit_choice, practice=practice),
         )
     )
 
@@ -182,7 +184,7 @@ def _open_idea(request: Request, idea: Practice) -> None:
         number=idea.number,
         revision=idea.revision,
     )
-    _open(request, state, idea.content)
+    _open(request, state, idea)
 
 
 def _allow_publication(request: Request) -> None:
@@ -215,6 +217,7 @@ def _current_form(request: Request) -> View:
 
 def _switch_to_long_form(request: Request) -> None:
     """Switch to the long form, keeping the values entered so far."""
+    _save_credit(request)
     state, answers = long_form_handlers.read_submission(request)
     if answers.idea and answers.idea.audience:
         declared = answers.idea.declaration(request.caller.person.display_name)
@@ -305,7 +308,19 @@ def _save_edit(request: Request) -> Post | View:
         raise InvalidInputError(by_input(error.fields)) from None
 
 
+def _save_credit(request: Request) -> None:
+    if chosen := request.text(short_form.CREDIT):
+        state = form.read_state(request.view)
+        request.save(
+            practices.credit_to,
+            cluster_id=read_number(chosen),
+            practice_id=state.practice_id,
+            nonce=state.nonce,
+        )
+
+
 def _submit(request: Request) -> Post | AnyView:
+    _save_credit(request)
     if form.read_state(request.view).is_edit:
         return _save_edit(request)
     outcome = _share_or_ask(request)

@@ -19,6 +19,7 @@ from bot.domain.common.text import shorten
 from bot.domain.group.models import DEFAULT_LICENCE
 from bot.domain.practices import LIMITS, Practice, PracticeContent, ShortFormAnswers
 from bot.domain.practices.content import LABELS, PLACE_LABEL, Visibility
+from bot.domain.practices.drafts import CreditChoice
 from bot.domain.practices.short_form import is_ready_to_print, missing_answers, place_of
 from bot.domain.practices.texts import plain_document
 from templates.common import forms, requirements
@@ -49,6 +50,7 @@ from templates.practices.form import (
 
 MORE = "practice_more_questions"
 CONSENT = "practice_consent"
+CREDIT = "credit"
 NEWCOMER_VALUE = "practice_first_value"
 _NAMES_STAY = "Any names elsewhere in the text are still there."
 AUTHOR_LEFT_OUT = f"I left out the lines quoted in my message. {_NAMES_STAY}"
@@ -90,6 +92,7 @@ def view(
     contact_details: Mapping[str, Sequence[str]] | None = None,
     omissions: Sequence[str] = (),
     requests: Sequence[str] = (),
+    credit: CreditChoice | None = None,
 ) -> View:
     """Return the form; ``details`` holds other fields extracted from a text or file.
 
@@ -105,6 +108,7 @@ def view(
         [f"*Requested changes:* {mrkdwn(text)}" for text in requests],
         draft_picker(drafts),
         _inputs(idea),
+        _credit_menu(credit) if credit else None,
         _details(details) if details else None,
         permission if state.is_author or not state.is_edit else None,
         row(button("More questions", MORE), block_id="idea_actions"),
@@ -288,6 +292,13 @@ def _inputs(idea: ShortFormAnswers) -> list[InputBlock]:
         ),
         *_result_menu(idea),
     ]
+
+
+def _credit_menu(credit: CreditChoice) -> InputBlock:
+    names = {str(cluster.id): cluster.name for cluster in credit.clusters}
+    selected = str(credit.selected) if str(credit.selected) in names else None
+    label = "Cluster to credit"
+    return forms.menu(CREDIT, label, names, selected, placeholder=None)
 
 
 def _licence_note(licence: str) -> str:

@@ -228,6 +228,13 @@ RULES: Table = {
         ),
     ),
     "practices.decisions.supersede": (requires(SUPERSEDE, arguments=supersession),),
+    "practices.credit.credit_choice": (requires(SUBMIT, arguments=loaded("edited")),),
+    "practices.credit.credit_to": (
+        Case(
+            OwnData((ACCEPT,), reason=OWN),
+            lambda scene, caller: own(cluster_id=scene.ids.other)(scene, caller),
+        ),
+    ),
     "practices.edits.resume_edit": (
         requires(ACCEPT, arguments=practice("edited")),
         Case(OwnData((SUBMIT,), reason=OWN), own()),

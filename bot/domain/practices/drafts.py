@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Iterator, Mapping
-from dataclasses import fields, replace
+from dataclasses import dataclass, fields, replace
 from typing import Any
 
 from bot.domain.common.errors import InvalidInputError, file_error
@@ -29,6 +29,22 @@ from bot.domain.practices.texts import plain_document, readable_text, with_docum
 from bot.domain.practices.validation import LIMITS, MAX_LINKS, is_web_link, with_region
 
 _EMPTY = PracticeContent()
+_SENDER = re.compile(r"(?im)^\W{0,3}from:([^<&(\[\n]+)")
+_MAX_HEADER = 500
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CreditChoice:
+    """The clusters that a practice can be credited to, and the one that it is."""
+
+    clusters: tuple[Cluster, ...]
+    selected: int | None
+
+
+def sender_of(text: str) -> str:
+    """Return the name in the header of a pasted email; empty if it has none."""
+    sender = _SENDER.search(text[:_MAX_HEADER])
+    return sender[1].strip(' "*') if sender else ""
 
 
 def cluster_defaults(cluster: Cluster | None) -> PracticeContent:

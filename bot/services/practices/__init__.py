@@ -1,5 +1,6 @@
 """Use cases for practices: draft, submit, edit, decide, read and compare."""
 
+from bot.services.practices.credit import credit_choice, credit_to
 from bot.services.practices.decisions import (
     accept,
     accept_all,

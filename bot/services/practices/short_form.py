@@ -25,7 +25,7 @@ from bot.domain.practices.models import PracticeEvent
 from bot.domain.practices.short_form import with_extracted_facts
 from bot.domain.practices.texts import readable_text
 from bot.services.group.unit_of_work import UserUnitOfWork, command
-from bot.services.practices import drafts, notifications
+from bot.services.practices import credit, drafts, notifications
 from bot.services.practices.imports import StoredDraft, store_draft
 from bot.services.practices.queries import lock_editable, require_own
 from storage.group import sigs as sig_rows
@@ -54,11 +54,11 @@ def draft_from_text(
         # A single line serves as both the description and the title.
         content = replace(content, description=content.title)
     person_id = work.caller.person.id
-    defaults = drafts.default_content(work, work.caller.actor.cluster_id)
+    cluster_id = credit.source_cluster(work, text)
+    defaults = drafts.default_content(work, cluster_id)
     content = with_defaults(content, short_form_defaults(defaults))
-    return store_draft(
-        work, person_id, nonce_of_text(text, person_id=person_id), content
-    )
+    nonce = nonce_of_text(text, person_id=person_id)
+    return store_draft(work, person_id, nonce, content, cluster_id=cluster_id)
 
 
 @command(Permission.SUBMIT_PRACTICE)

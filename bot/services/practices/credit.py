@@ -1,0 +1,50 @@
+"""Credit a practice that an editor enters for another cluster to that cluster."""
+
+from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.permissions import Permission
+from bot.domain.practices import Practice
+from bot.domain.practices.drafts import CreditChoice, sender_of
+from bot.services.group.unit_of_work import UserUnitOfWork, command, query
+from bot.services.practices.queries import lock_editable, own_by_nonce, require_own
+from storage.practices import records as practice_rows
+
+
+@query(Permission.SUBMIT_PRACTICE)
+def credit_choice(work: UserUnitOfWork, *, practice: Practice) -> CreditChoice | None:
+    """Return the choice for an editor's own practice, if there are other clusters."""
+    is_own = practice.author_id == work.caller.person.id
+    if not (is_own and work.may(Permission.ACCEPT_PRACTICE)):
+        return None
+    clusters = tuple(work.active_clusters())
+    if all(cluster.id == practice.cluster_id for cluster in clusters):
+        return None
+    return CreditChoice(clusters=clusters, selected=practice.cluster_id)
+
+
+@command(Permission.ACCEPT_PRACTICE)
+def credit_to(
+    work: UserUnitOfWork, *, cluster_id: int, practice_id: int | None, nonce: str = ""
+) -> None:
+    """Credit the caller's practice, or else their draft, to a cluster. Idempotent."""
+    draft = None if practice_id else own_by_nonce(work, nonce)
+    practice = lock_editable(work, draft.id if draft else practice_id or 0)
+    require_own(work.caller, practice)
+    if practice.cluster_id == cluster_id:
+        return
+    if all(cluster.id != cluster_id for cluster in work.active_clusters()):
+        raise InvalidInputError({"credit": "This cluster is no longer in the group."})
+    practice_rows.set_cluster(work.session, practice, cluster_id)
+    work.audit("credited", "practice", practice.id)
+
+
+def source_cluster(work: UserUnitOfWork, text: str) -> int | None:
+    """Return the cluster of a member whose email an editor pastes, or the caller's."""
+    sender = sender_of(text) if work.may(Permission.ACCEPT_PRACTICE) else ""
+    members = work.roster() if sender else ()
+    senders = {
+        each.membership.cluster_id
+        for each in members
+        if each.person.display_name == sender
+    }
+    found = senders.pop() if len(senders) == 1 else None
+    return found or work.caller.actor.cluster_id
