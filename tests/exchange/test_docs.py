@@ -3,6 +3,8 @@
 import os
 import re
 
+import pytest
+
 from bot.services import exchange
 
 from support.exchange.exchange_fields import render_reference
@@ -26,6 +28,7 @@ def keys_of(value):
     return set(value) | keys_of(list(value.values()))
 
 
+@pytest.mark.extended
 def test_every_exported_key_is_documented(sqlite_database, tmp_path):
     import_json(sqlite_database, full_group())
     exported = export_json(sqlite_database, tmp_path)
@@ -40,6 +43,7 @@ def test_every_exported_key_is_documented(sqlite_database, tmp_path):
     assert nested - obvious - documented == set()
 
 
+@pytest.mark.extended
 def test_documented_example_imports(sqlite_database):
     import_json(sqlite_database, full_group())
     (example,) = re.findall(r"`(\{.+\})`", DOCUMENT.read_text("utf-8"))

@@ -457,6 +457,7 @@ def test_millions_of_paragraphs_are_refused_without_building_them():
         small.run(read_text, "a.docx", data)
 
 
+@pytest.mark.extended
 def test_no_step_parses_an_opened_file_again():
     opened = open_file("a.docx", word_with(f"<w:p><w:r><w:t>{BODY}</w:t></w:r></w:p>"))
     unparsable = type(opened)(b"PK\x03\x04 nothing that can be read")

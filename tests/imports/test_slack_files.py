@@ -155,6 +155,7 @@ def test_slack_hosts_are_recognised(client, address):
     assert slack_files._is_slack_url(client, address)
 
 
+@pytest.mark.extended
 def test_unreachable_slack_is_reported(client):
     client.base_url = "http://127.0.0.1:9/api/"
 
@@ -191,6 +192,7 @@ def test_rejected_upload_is_not_uncertain(slack, client, error, expected):
     assert slack_files.FileUpload(client, "U1").upload([file]) is expected
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("fault", ["server_error", "lose_answer"])
 @pytest.mark.parametrize("step", ["getUploadURLExternal", "completeUploadExternal"])
 def test_retried_upload_arrives_once(slack, client, fault, step):

@@ -33,7 +33,6 @@ def test_events_have_ids_and_authorizations(slack, app, connect, chair, payloads
     assert payloads[2]["is_ext_shared_channel"]
 
 
-@pytest.mark.essential
 def test_admin_changes_emit_events(slack, app, connect, payloads):
     admin = slack.admin
     changes = {

@@ -85,6 +85,7 @@ def test_lost_response_still_posts_message(slack, client):
     assert [call.answered for call in slack.calls] == [False]
 
 
+@pytest.mark.extended
 def test_sdk_default_retry_posts_twice_after_lost_response(slack):
     slack.faults.lose_answer(method="chat.postMessage")
     client = WebClient(token=slack.bot_token, base_url=slack.api_url)

@@ -119,6 +119,7 @@ def test_deleted_message_cannot_be_clicked(slack, client, chair):
         chair.press(message, "Go")
 
 
+@pytest.mark.extended
 def test_home_tab_button_sends_view_container(slack, app, connect, client, chair):
     payloads = []
     app.action("go")(lambda ack, body: (ack(), payloads.append(body)))

@@ -210,6 +210,7 @@ def test_edit_modals_report_field_errors(slack, convenor, people):
     assert slack.complaints == []
 
 
+@pytest.mark.extended
 def test_unowned_action_is_flagged_and_can_be_taken(slack, convenor, people):
     member, other, *_ = people
     create_action(slack, member, "write the letter")
@@ -226,6 +227,7 @@ def test_unowned_action_is_flagged_and_can_be_taken(slack, convenor, people):
     assert slack.complaints == []
 
 
+@pytest.mark.extended
 def test_long_list_is_paged_with_its_filter(slack, convenor, people):
     member = people[0]
     add_many_actions(convenor, "UMEMBER", 200)
@@ -241,6 +243,7 @@ def test_long_list_is_paged_with_its_filter(slack, convenor, people):
     assert slack.complaints == []
 
 
+@pytest.mark.extended
 def test_export_is_sent_by_direct_message(slack, convenor, people):
     member = people[0]
     create_action(slack, member, "@member =1+1 by 3 December 2026")

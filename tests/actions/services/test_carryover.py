@@ -221,7 +221,6 @@ def test_deactivated_co_owner_does_not_make_cluster_action_unowned(group):
     assert "1 open action needs" in rendered(group, TO_ASSIGN)["UCHAIR"].text
 
 
-@pytest.mark.essential
 def test_alert_offers_to_settle_all_copies(group):
     draft = ActionDraft(title="Send the figures", cluster=ALL_CLUSTERS)
     saved = group.do(creation.record, "chair", draft=draft, source="all")

@@ -82,6 +82,7 @@ def test_form_decodes_alike_in_every_encoding(country, write):
         assert result.notes or encoding in RARE | UNICODE
 
 
+@pytest.mark.extended
 def test_ambiguous_encoding_offers_both_candidates():
     data = "## Title\nSainte-Hélène".encode("cp1252")
 

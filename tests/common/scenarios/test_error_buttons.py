@@ -1,10 +1,13 @@
 """An error that recommends a command has a button that runs it."""
 
+import pytest
+
 from support.slack.forms import messages_with
 
 CHANNEL = "CSIG"
 
 
+@pytest.mark.extended
 def test_button_runs_recommended_command(slack, convenor):
     chair = slack.person("UCHAIR")
     chair.command("/meeting", "poll 7", channel=CHANNEL)

@@ -44,7 +44,6 @@ def test_action_is_added_listed_and_removed_after_a_confirmation(slack, chair):
     run_command(slack, chair, "/action", "list @member", "for <@UMEMBER>: 1")
 
 
-@pytest.mark.essential
 def test_series_is_scheduled_and_its_reminders_are_changed(slack, chair):
     text = "Board first Monday of every month 10:00 with @member"
     form = open_form(slack, chair, "/meeting", text)

@@ -97,7 +97,6 @@ def test_error_in_hidden_field_expands_form(slack, convenor, chair):
     slack.wait_until(lambda: chair.view["title"]["text"] == "Preview")
 
 
-@pytest.mark.essential
 def test_expanded_form_detects_concurrent_edit(slack, convenor, chair):
     add_meeting(convenor)
     open_modal(slack, chair, "move M-1")

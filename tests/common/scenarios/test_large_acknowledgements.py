@@ -64,7 +64,6 @@ def chair(slack, on):
     assert slack.sockets.largest_frame < FRAME_LIMIT
 
 
-@pytest.mark.essential
 def test_large_modal_keeps_what_was_entered(slack, on, chair):
     on.form("small", on_submit=large_form)
     file = slack.workspace.new_file("notes.txt", CHAIR)

@@ -72,7 +72,6 @@ def test_outdated_page_shows_the_saved_answer_instead_of_replacing_it(
     assert load_practice(convenor).content.description.endswith("The grant ends.")
 
 
-@pytest.mark.essential
 def test_edit_page_swaps_a_sentence(subscribed, convenor):
     link, page = submit_practice(subscribed)
     saved = visit(link, do="send", **page.hidden)

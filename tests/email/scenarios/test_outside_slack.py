@@ -327,7 +327,6 @@ def test_email_member_is_chosen_in_the_assign_form(subscribed, slack):
     assert subscribed.mails()[-1]["Subject"] == "Chair assigned A-1 to you"
 
 
-@pytest.mark.essential
 def test_digest_links_to_everything_that_it_asks_for(subscribed, clock):
     clock.advance(days=7 - clock().weekday(), hours=5 - clock().hour)
     practice = share(subscribed, email_member(subscribed))
@@ -374,7 +373,6 @@ def test_edit_page_loses_nothing(subscribed):
     assert "can no longer be changed" in visit(link).text
 
 
-@pytest.mark.essential
 def test_reminder_to_reply_is_emailed_unless_reminders_are_off(subscribed, clock):
     schedule(subscribed)
     before = len(subscribed.mails())

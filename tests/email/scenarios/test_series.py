@@ -162,7 +162,6 @@ def test_invitation_says_how_to_reply(subscribed):
     assert re.search(r"Please reply with this link.*\n.*/answer/", text)
 
 
-@pytest.mark.essential
 def test_link_and_end_of_a_series_reach_its_rescheduled_part(group):
     first = schedule(group)[0]
     change = {"number": 2, "scope": SeriesScope.FOLLOWING, "values": form(group, 95)}
@@ -176,7 +175,6 @@ def test_link_and_end_of_a_series_reach_its_rescheduled_part(group):
     assert {meeting.number for meeting in ended.cancelled} >= {1, 2, 3}
 
 
-@pytest.mark.essential
 def test_late_guest_gets_both_parts_of_a_rescheduled_series_in_one_email(group):
     schedule(group)
     change = {"number": 2, "scope": SeriesScope.FOLLOWING, "values": form(group, 95)}

@@ -106,6 +106,7 @@ def test_form_csv_is_not_an_export_table():
     )
 
 
+@pytest.mark.extended
 def test_cli_imports_csv_saved_by_excel(sqlite_database, sqlite_url, folder, tmp_path):
     saved = tmp_path / "Clusters.csv"
     text = (folder / "clusters.csv").read_text(encoding="utf-8")
@@ -172,6 +173,7 @@ def test_cli_imports_edits_to_slack_export(  # noqa: PLR0917
     assert reimport.NO_CHANGES in CliRunner().invoke(app, args).output
 
 
+@pytest.mark.extended
 def test_practice_export_brings_referenced_themes(
     sqlite_database, second_database, folder, tmp_path
 ):

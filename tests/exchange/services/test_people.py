@@ -183,6 +183,7 @@ def test_editions_round_trip(database, second_database, corpus, tmp_path):
     assert export_json(second_database, tmp_path / "two") == exported
 
 
+@pytest.mark.extended
 def test_later_file_links_slack_account_to_role(database, corpus):
     seed_database(database, corpus)
     corpus["roles"][0] |= {"slack_user_id": "U1", "slack_team_id": "T1"}

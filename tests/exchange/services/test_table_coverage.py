@@ -61,6 +61,7 @@ def test_excluded_columns_exist_and_have_reasons():
         assert all(len(reason.split()) > 2 for reason in excluded.values()), name
 
 
+@pytest.mark.extended
 def test_full_group_fills_every_exported_column(full_db):
     """Ensure that a column added later is also added to the exchange format."""
     empty = [

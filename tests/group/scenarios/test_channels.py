@@ -104,7 +104,6 @@ def test_newcomer_gets_one_welcome_dm(slack, convenor, admin):
     assert count_messages(convenor, MessageKind.MEMBER_GREETING) == 1
 
 
-@pytest.mark.essential
 def test_archived_channel_notifies_once_and_group_can_move(slack, convenor, admin):
     slack.admin.invite_bot(NEW)
     slack.wait_until(lambda: messages_with(admin, NEW, "I'm Convenor"))

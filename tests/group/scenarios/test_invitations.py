@@ -80,7 +80,6 @@ def test_rate_limit_only_delays_the_invitations(slack, convenor, press, method):
     assert invited(slack, convenor) == ["UNEW"]
 
 
-@pytest.mark.essential
 def test_throttled_invitation_is_sent_later(slack, convenor, press, clock):
     ids = add_people(slack, 2)
     slack.faults.rate_limit(method="chat.postMessage", channel=ids[0])

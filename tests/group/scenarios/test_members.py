@@ -179,7 +179,6 @@ def test_unlisted_cluster_is_added_and_confirmed(slack, convenor, estonia):
     assert slack.complaints == []
 
 
-@pytest.mark.essential
 def test_declined_proposer_can_choose_another_cluster(slack, convenor, estonia):
     newcomer = slack.person("UNEW")
     chair = slack.person("UCHAIR")
@@ -412,7 +411,6 @@ def test_member_cannot_manage_members(slack, convenor, estonia):
     assert member.view is None
 
 
-@pytest.mark.essential
 def test_deactivated_chair_notifies_secretariat(slack, convenor, estonia):
     set_membership(slack, convenor, "UMEMBER", role=Role.SECRETARIAT)
     secretariat = slack.person("UMEMBER")

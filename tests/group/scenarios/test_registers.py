@@ -348,7 +348,6 @@ def test_theme_is_added_renamed_moved_and_removed(slack, convenor):
     run_command(slack, chair, "themes show ethics", "I can't find a theme called")
 
 
-@pytest.mark.essential
 def test_funding_scheme_is_added_edited_concurrently_and_removed(slack, convenor):
     chair = slack.person("UCHAIR")
     editor = slack.person("UOTHER")

@@ -67,6 +67,7 @@ def test_guess_offers_the_other_readings(slack, convenor):
     assert chair.view["title"]["text"] == "Share a practice"
 
 
+@pytest.mark.extended
 def test_practice_reply_says_what_was_left_out(slack, convenor):
     chair = slack.person("UCHAIR")
     document = docx.Document()

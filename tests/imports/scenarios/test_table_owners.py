@@ -68,6 +68,7 @@ def test_first_name_and_all_are_resolved(slack, convenor, send, columns, title):
     assert (piet, len(set(clusters))) == (f"{TEAM}.UOTHER", 3)
 
 
+@pytest.mark.extended
 def test_ambiguous_name_is_reported(convenor, send):
     rows = [{"What": "Book the room", "Owner": "Anna"}]
 

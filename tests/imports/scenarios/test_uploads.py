@@ -161,7 +161,6 @@ def test_member_cannot_import_meetings(slack, convenor):
     assert "spreadsheet_take" not in str(post.blocks)
 
 
-@pytest.mark.essential
 def test_column_mapping_is_corrected_in_modal(slack, convenor, chair):
     chair.command("/practice", "import", channel=CHANNEL)
     slack.wait_until(lambda: chair.view)

@@ -79,6 +79,7 @@ def test_walkthrough_has_its_reminder_around_holidays(new_demo_folder, capsys, t
     assert "posted late" not in printed
 
 
+@pytest.mark.extended
 def test_demo_outwaits_a_slow_writer(new_demo_folder, monkeypatch):
     monkeypatch.setattr("storage.common.database._LOCK_SECONDS", 0.001)
     clock = SimulatedClock(lambda: NOW)

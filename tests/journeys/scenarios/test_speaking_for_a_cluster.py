@@ -64,7 +64,6 @@ def told(slack, user, words):
     return found()[-1]
 
 
-@pytest.mark.essential
 def test_newcomers_vote_waits_for_confirmation(slack, convenor, db, clock):
     ends_on = clock().date() + timedelta(7)
     proposal = DecisionProposal(

@@ -98,7 +98,6 @@ def test_list_keeps_filter_and_page(slack, people):
     slack.wait_until(lambda: "Reopened until" in latest_list().text)
 
 
-@pytest.mark.essential
 def test_concurrent_edit_shows_both_texts(slack, convenor, people):
     member, _, colleague = people
     create_offer(slack, member, "need", TEXT)

@@ -129,7 +129,6 @@ def without_version(text):
     return [line for line in text.splitlines() if line and "ersion" not in line]
 
 
-@pytest.mark.essential
 def test_cross_border_merger_shows_country_as_required(slack, chair):
     open_form(slack, chair)
     (menu,) = [b for b in chair.view["blocks"] if b["block_id"] == "predecessors"]

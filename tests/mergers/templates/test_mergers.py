@@ -95,6 +95,7 @@ plans = st.builds(
 )
 
 
+@pytest.mark.extended
 @given(plans)
 def test_plan_survives_modal_metadata_round_trip(plan):
     plan = normalise_plan(plan)

@@ -376,6 +376,7 @@ def test_existing_item_matches_only_closest_text():
     assert match_existing(texts, {1: "Send the slides"}) == [None, 1]
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("separator", ["\n", " "])
 def test_excess_items_are_truncated_and_flagged(separator):
     notes = parse(

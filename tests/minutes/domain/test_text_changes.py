@@ -58,6 +58,7 @@ def changed(chance, lines, new):
     return "\n".join(lines)
 
 
+@pytest.mark.extended
 def test_every_line_was_written_and_every_edit_is_kept_or_quoted():
     chance = random.Random(1)  # noqa: S311 - not for secrets
     original = "\n".join("abcdefgb")

@@ -194,6 +194,7 @@ def block_with(person, words):
     return next(block["block_id"] for block in blocks if words in str(block))
 
 
+@pytest.mark.extended
 def test_concurrent_editors_both_keep_their_text(slack, convenor, people):
     _, other, chair, _ = people
     make_editor(convenor, "UOTHER")
@@ -340,6 +341,7 @@ def test_decisions_are_listed_shown_and_superseded(slack, people):
     run_command(slack, chair, "/decision", "D-9", "There's no decision D-9")
 
 
+@pytest.mark.extended
 def test_invalid_start_or_end_is_explained(slack, people):
     member, _, chair, _ = people
     run_command(slack, chair, "/meeting", "end M-9", "find a meeting M-9")

@@ -104,7 +104,6 @@ def test_message_leads_to_the_card(group, text):
     assert meeting_of(group) is None
 
 
-@pytest.mark.essential
 def test_second_press_changes_nothing(group):
     card = card_of(group)
     remove(group, card)
@@ -127,7 +126,6 @@ def test_member_cannot_remove_a_decision(group, slack):
     assert meeting_of(group) == 1
 
 
-@pytest.mark.essential
 def test_decision_in_approved_minutes_can_only_be_superseded(group):
     card = card_of(group)
     group.chair.command("/meeting", "minutes M-1", channel=CHANNEL)

@@ -430,7 +430,6 @@ def test_absent_cluster_gets_recap_in_digest(group, slack):
     assert not messages_with(slack.person("UOTHER"), "Your cluster missed")
 
 
-@pytest.mark.essential
 def test_digest_suppresses_nudges_that_week(empty_group, slack):
     piet = slack.person("UOTHER")
     monday = SECOND - timedelta(days=8)

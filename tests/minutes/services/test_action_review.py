@@ -232,7 +232,6 @@ def accepted(group, text):
     group.confirm(group.do(answers.accept_overlooked, token=token))
 
 
-@pytest.mark.essential
 def test_report_in_other_words_closes_an_action_only_once_accepted(group):
     text = "Anna has paid for the Zoom licence.\n\nWe killed the registration page."
     draft = group.preview(2, text).draft

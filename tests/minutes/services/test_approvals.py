@@ -58,7 +58,6 @@ def test_saving_approves_and_undo_takes_it_back(group):
     assert states(group) == ("approved", "adopted")
 
 
-@pytest.mark.essential
 def test_approvals_move_with_the_minutes(group):
     group.save(2, marked(group))
     group.after(3)
@@ -287,7 +286,6 @@ def test_decision_to_adopt_without_its_tick_is_pointed_out(group):
     assert "wasn't ticked" in result.obstacle
 
 
-@pytest.mark.essential
 def test_reworded_adoption_is_taken_back_without_a_ruling(group):
     text = f"{marked(group)}\nDecision: R-1 is adopted"
     group.save(2, text)

@@ -42,7 +42,6 @@ def statuses(group, number=1):
     return re.findall(r"(?m)^\| A-\d.* (\w+) \|$", group.printed(number))
 
 
-@pytest.mark.essential
 def test_action_cancelled_on_the_day_of_saving_is_dropped(group):
     cancel(group)
     assert statuses(group) == ["Dropped", "Open"]

@@ -23,7 +23,6 @@ def item_of(group, line):
     return item
 
 
-@pytest.mark.essential
 def test_owners_short_name_for_an_action_sets_its_new_date(group):
     lines = "- Anna: nurse interviews, 15 March\n- Piet: barriers chapter, 20 March"
 

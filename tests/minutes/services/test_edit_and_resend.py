@@ -115,7 +115,6 @@ def test_row_that_is_matched_by_hand_follows_the_chosen_text(group):
     assert (action.title, owner_of(action)) == ("Produce a brochure", "Anna Tamm")
 
 
-@pytest.mark.essential
 def test_preview_of_a_replaced_edit_is_not_offered_again(group):
     view = group.correct(1, GREEN, FRENCH)
     group.save(1, NOTES.replace("green", "red"))

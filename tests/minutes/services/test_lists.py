@@ -216,7 +216,6 @@ def test_decision_reworded_in_the_list_is_reworded_in_the_notes(group):
     assert group.changes(1) is None
 
 
-@pytest.mark.essential
 def test_decision_withdrawn_in_the_list_is_marked_in_the_notes(group):
     group.edit(1, ROOM, f"{ROOM}\n\nIf the logo is green.")
 
@@ -351,7 +350,6 @@ def test_line_of_another_decision_is_not_taken_for_a_wording(group):
     assert refs(group) == ["D-1", "D-2", "D-3", "A-1"]
 
 
-@pytest.mark.essential
 def test_unticked_change_to_an_earlier_action_is_marked_until_it_is_saved(group):
     group.after(2)
     group.save(2, group.template(2).replace("1 June", "5 June"))

@@ -29,7 +29,6 @@ def page_of(group):
     return owner_of(page), page.due_on, page.status
 
 
-@pytest.mark.essential
 def test_plain_change_is_saved_without_a_question(group):
     text = f"{PRESENT}Registration page: Anna takes it over, new deadline 1 March."
     view = group.preview(2, text)

@@ -85,7 +85,6 @@ def test_finished_action_raises_no_question(group):
     assert not is_asked(group.preview(2, text))
 
 
-@pytest.mark.essential
 def test_open_questions_can_be_answered_after_saving(group):
     text = write(group.template(2), "A-1", 4, "Submitted 25 May")
     text = write(write(text, "Lisbon", 2, "late"), "Minutes of M-1", 1, "mostly")
@@ -161,7 +160,6 @@ def test_ordinary_month_fits_one_message(group):
     )
 
 
-@pytest.mark.essential
 def test_minutes_end_with_the_actions_as_of_their_meeting(group):
     text = write(group.template(2), "A-1", 4, "Done - no photos allowed")
     text = write(write(text, "A-2", 4, "Done: EE"), "A-2", 5, "As SVG")

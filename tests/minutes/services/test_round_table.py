@@ -29,7 +29,6 @@ def closed_by(group, text):
     return [item.numbers[0] for item in items if item.selected and item.is_done]
 
 
-@pytest.mark.essential
 def test_plain_report_after_a_name_starts_ticked(group):
     cases = {
         "Piet: chapter on barriers is finished and in the shared folder.": 1,

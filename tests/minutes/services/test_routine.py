@@ -113,7 +113,6 @@ def test_members_tasks_and_agreements_are_ticked(group):
         assert [item.text for item in items if item.selected] == expected, text
 
 
-@pytest.mark.essential
 def test_ticked_action_is_done_through_a_resend_and_a_correction(group):
     group.save(2, NOTES, {FIRST_TO_REVIEW: True})
     assert group.statuses() == ["done", "open", "open"]
@@ -394,7 +393,6 @@ def test_reports_in_one_paragraph_are_separate(group):
     assert [item.numbers for item in items] == [(1,), (2, 3)]
 
 
-@pytest.mark.essential
 def test_plain_statement_approves_the_last_minutes(group):
     month = f"{group.record(1).meeting.starts_local:%B}"
     cases = {

@@ -353,7 +353,6 @@ def test_share_of_the_work_closes_nothing(group, cell):
     assert group.statuses() == ["open"]
 
 
-@pytest.mark.essential
 def test_completion_saved_before_its_action_is_reported_once(group):
     group.save(2, table(done(ROOM)))
     group.save(1, table(ROOM))

@@ -108,7 +108,6 @@ def test_scope_from_an_edit_outlasts_copies_of_the_cell(group, first, then):
     assert open_owners(group) == OWNERS[then]
 
 
-@pytest.mark.essential
 def test_old_minutes_keep_their_owners_when_saved_again(group):
     group.save(1, room_for("All"))
     group.do(actions.complete, number=2)

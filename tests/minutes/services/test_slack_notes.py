@@ -128,7 +128,6 @@ def test_action_in_both_the_file_and_slack_stays_one(live, heading, day):
     assert (action.title, action.due_on) == ("Send the slides", date(2027, 6, day))
 
 
-@pytest.mark.essential
 def test_full_stop_does_not_reword_a_decision_from_slack(live):
     live.group.decide("We go French.", kind=DecisionKind.CONSENSUS)
     live.save(2, "")

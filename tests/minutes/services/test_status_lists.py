@@ -130,7 +130,6 @@ def test_resending_a_layout_changes_nothing(group, layout):
     assert group.actions()[1].due_on == date(2027, 3, 1)
 
 
-@pytest.mark.essential
 def test_status_row_leaves_no_copy_or_warning_in_the_preview(group):
     for layout in ("status column", "in a review"):
         items = group.preview(2, LAYOUTS[layout]).draft.items

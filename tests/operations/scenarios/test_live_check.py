@@ -281,7 +281,6 @@ def test_rejected_examples_are_named_after_a_rate_limit(slack, client):
     assert "Slack rejected f at /: " in result.advice
 
 
-@pytest.mark.essential
 def test_home_and_validation_failures_are_reported(slack):
     slack.installation.home_tab = False
     slack.faults.refuse("unknown_method", method="blocks.validate")

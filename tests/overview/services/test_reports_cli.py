@@ -50,7 +50,6 @@ def test_empty_year_writes_no_files(run, sample, tmp_path):
     assert not (tmp_path / "out").exists()
 
 
-@pytest.mark.essential
 def test_errors_are_printed_as_sentences(run, sample_sqlite, tmp_path):
     assert "There is no group yet." in run("report").output
     shutil.copy(sample_sqlite, tmp_path / "convenor.db")

@@ -142,7 +142,6 @@ def test_conflict_is_resolved_with_one_press(slack, convenor, paper, label, word
     assert slack.complaints == []
 
 
-@pytest.mark.essential
 def test_one_press_does_not_overwrite_newer_text(slack, convenor, paper):
     chair = slack.person("UCHAIR")
     result = import_with_conflict(slack, convenor, paper)

@@ -366,7 +366,6 @@ def test_edits_to_different_paragraphs_are_merged(paper):
     assert paper.practice(1).content.description == in_slack.replace("was", "were")
 
 
-@pytest.mark.essential
 def test_edits_to_one_paragraph_conflict(paper):
     markdown = edited(paper.draft(), ("went down", "fell by"), ("one ward", "a ward"))
     paper.edit_in_slack(1, evidence="Transfers went down 19 %.")

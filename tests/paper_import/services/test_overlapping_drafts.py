@@ -127,7 +127,6 @@ def test_colleagues_move_is_not_listed_as_an_edit_of_this_file(paper):
     assert import_both(paper, first, second).generated == ()
 
 
-@pytest.mark.essential
 def test_move_that_a_colleague_has_overtaken_is_listed(paper):
     text = draft(paper)
     first = moved(text, ["p-7"], before="#### Joint tender")
@@ -242,7 +241,6 @@ def test_moving_a_paragraph_that_was_deleted_since_is_a_conflict(paper):
     assert INVITATION not in draft(paper)
 
 
-@pytest.mark.essential
 def test_new_chapter_that_is_sent_again_under_another_title_is_printed_once(paper):
     first = draft(paper).replace("## Outlook", f"## Visits\n\n{ADDED}\n\n## Outlook")
 

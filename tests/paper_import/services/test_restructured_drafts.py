@@ -635,7 +635,6 @@ def test_paragraph_without_letters_can_be_deleted_in_word():
     assert apply_edits("one\n\n[…]", blocks, BlockEdits({1: []})) == "one"
 
 
-@pytest.mark.essential
 def test_subtitle_can_be_typed_over_the_groups_name(paper):
     text = draft(paper).replace("# Digitalisation white paper", "# Closer to home")
     paper.import_draft(re.sub("\nGood practices and.*", "", text), paper.chair)

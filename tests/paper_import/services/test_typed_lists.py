@@ -12,6 +12,7 @@ from support.paper.edited_group import next_draft, part_of, preview_file
 from support.paper.paper_group import seed_paper
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("name", ["draft.md", "draft.docx"])
 def test_corrections_arrive_in_their_lists(sqlite_database, name):
     paper = seed_paper(sqlite_database)

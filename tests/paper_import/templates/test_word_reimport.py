@@ -134,7 +134,6 @@ def test_edited_practice_keeps_its_id(word, markdown):
     ]
 
 
-@pytest.mark.essential
 def test_tracked_changes_and_comments_keep_authors(word, markdown):
     word.track("The end.", " Or not.", author="A reviewer")
     word.comment("A quotation", "Whose?", author="An editor")

@@ -125,6 +125,7 @@ def test_any_text_is_parsed_or_rejected(text, name):
     assert form.is_valid or form.problems
 
 
+@pytest.mark.extended
 @settings(max_examples=60)
 @given(st.binary(), st.sampled_from(["a.md", "b.csv"]))
 def test_any_bytes_are_parsed_or_rejected(data, name):

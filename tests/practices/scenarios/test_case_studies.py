@@ -146,7 +146,6 @@ def chooser(slack, member):
     return member
 
 
-@pytest.mark.essential
 def test_long_document_is_shared_with_the_ticked_passages(slack, convenor, chooser):
     assert chooser.submit().errors == {}
     assert "I left out 1 passage: “Our company sells" in str(chooser.view)

@@ -208,7 +208,6 @@ def open_short_edit(slack, convenor):
     return member, load_practice(convenor)
 
 
-@pytest.mark.essential
 def test_short_form_changes_only_what_was_edited(slack, convenor):
     member, before = open_short_edit(slack, convenor)
     assert "Step 1" not in str(member.view)

@@ -71,7 +71,6 @@ def test_form_asks_for_what_it_needs_from_the_start(slack, member, user):
     assert not forms.read_values(person.view)["publish"]
 
 
-@pytest.mark.essential
 def test_chairs_own_practice_is_ready_for_the_draft(slack, convenor, chair):
     receipt = share(slack, chair)
 

@@ -116,7 +116,6 @@ def test_sentence_edited_after_choosing_is_offered_again(slack, convenor, member
     assert load_practice(convenor).content.evidence == "Visits fell by 35 %."
 
 
-@pytest.mark.essential
 def test_editor_sets_kinds_without_a_new_revision(slack, convenor, member):
     share(slack, member)
     assign_role(convenor.deps.db, CHANNEL, "UOTHER", "editor", "LV")
@@ -132,7 +131,6 @@ def test_editor_sets_kinds_without_a_new_revision(slack, convenor, member):
     assert practice.revision == 1
 
 
-@pytest.mark.essential
 def test_corrected_choice_leaves_no_copy(slack, convenor, member):
     confirmation = share(slack, member)
     member.press(confirmation, "Add difficulty and advice")

@@ -376,7 +376,6 @@ def test_region_is_cleared_when_country_changes(slack, convenor, member):
     assert load_practice(convenor).content.nuts is None
 
 
-@pytest.mark.essential
 def test_invalid_amount_keeps_other_inputs(slack, member):
     go_to_step_2(slack, member)
     press(slack, member, "Add details", "practice_details")

@@ -159,7 +159,6 @@ def test_contact_details_in_place_trigger_warning(slack, convenor, member):
     slack.wait_until(lambda: messages_with(member, CHANNEL, "has been sent"))
 
 
-@pytest.mark.essential
 def test_newcomer_joins_and_gets_the_short_form(slack, convenor, member):
     newcomer = slack.person("UNEW")
     newcomer.command("/practice", channel=CHANNEL)
@@ -218,7 +217,6 @@ def test_allow_publication_button_submits_idea(slack, convenor, member):
     assert "review" not in str(request.blocks).lower()
 
 
-@pytest.mark.essential
 def test_untitled_idea_needs_title_for_publication(slack, convenor, member):
     open_short_form(slack, member, channel=CHANNEL)
     what = "We call every patient on their first day at home after an operation."

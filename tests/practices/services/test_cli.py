@@ -128,7 +128,6 @@ def test_errors_are_listed_and_nothing_is_imported(run, database, tmp_path):
     assert imported(database) == (0, [])
 
 
-@pytest.mark.essential
 def test_missing_answers_and_encoding_note_are_listed(run, database, tmp_path):
     path = tmp_path / "half.txt"
     path.write_bytes("## Title\nPôle santé".encode("cp1252"))

@@ -100,6 +100,7 @@ def test_consultation_without_objection_adopts(slack, convenor):
     assert slack.complaints == []
 
 
+@pytest.mark.extended
 def test_missing_addressee_keeps_modal_open(slack, convenor):
     chair = slack.person("UCHAIR")
     chair.command("/whitepaper", "recommend", channel=CHANNEL)
@@ -163,6 +164,7 @@ def test_stale_decision_reopens_modal_with_reason(slack, convenor):
     assert slack.complaints == []
 
 
+@pytest.mark.extended
 def test_reopening_is_announced_as_reopened(slack, convenor):
     chair = slack.person("UCHAIR")
     chair.press(propose(slack, chair), "Reject…")
@@ -180,6 +182,7 @@ def test_reopening_is_announced_as_reopened(slack, convenor):
     assert not messages_with(chair, CHANNEL, "Too early..")
 
 
+@pytest.mark.extended
 def test_conflicting_edit_asks_before_overwriting(slack, convenor):
     chair = slack.person("UCHAIR")
     chair.press(propose(slack, chair), "Edit")
@@ -246,6 +249,7 @@ def start_second_round(convenor, **changes):
     )
 
 
+@pytest.mark.extended
 def test_proposer_endorses_in_the_form(slack, convenor):
     member = slack.person("UMEMBER")
     assign_role(convenor.deps.db, CHANNEL, "UMEMBER", Role.MEMBER, "EE")

@@ -147,7 +147,6 @@ def test_unanswered_question_follows_further_moves(group):
     assert group.due_dates() == [TUESDAY, TUESDAY]
 
 
-@pytest.mark.essential
 def test_cancelling_the_meeting_settles_the_question(group):
     group.add("Send figures")
     group.move(THURSDAY)
@@ -159,7 +158,6 @@ def test_cancelling_the_meeting_settles_the_question(group):
     group.wait_for(SETTLED)
 
 
-@pytest.mark.essential
 def test_nothing_is_asked_while_the_day_has_a_meeting(group):
     group.add("Send figures")
     group.move(TUESDAY, time="15:30")

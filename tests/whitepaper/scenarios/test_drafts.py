@@ -180,6 +180,7 @@ def test_help_is_private(slack, convenor):
     assert all(message.ephemeral for message in chair.messages(CHANNEL))
 
 
+@pytest.mark.extended
 def test_draft_says_that_it_ignores_a_version(slack, convenor):
     chair = slack.person("UCHAIR")
     accept_practice(slack, slack.person("UMEMBER"), chair)

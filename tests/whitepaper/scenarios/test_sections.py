@@ -187,6 +187,7 @@ def test_comment_position_and_reply_flow(slack, convenor, chair, member):
     assert slack.complaints == []
 
 
+@pytest.mark.extended
 def test_long_section_is_sent_as_file(slack, convenor, chair):
     edit(slack, chair, "introduction")
     chair.fill({"body": "Words. " * 400})

@@ -78,7 +78,6 @@ def test_corrections_in_word_do_not_bring_the_originals_back(paper):
     assert "“The grant ends in May. We applied again.”" in analysis(paper)
 
 
-@pytest.mark.essential
 def test_result_is_corrected_in_a_draft_that_printed_it_in_the_text(paper):
     paper.edit_in_slack(3, difficulties="")
     snapshot, as_of = paper.do(editions.load_snapshot)

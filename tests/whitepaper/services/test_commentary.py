@@ -159,6 +159,7 @@ def test_other_change_to_a_generated_line_is_listed_as_not_imported(paper, old, 
     assert [edit.anchor for edit in plan.generated] == ["sec-analysis"]
 
 
+@pytest.mark.extended
 def test_editors_can_replace_the_whole_analysis_and_get_it_back(paper):
     own = "### Funding\n\nOur own words."
     plan = paper.import_draft(with_bodies(paper.draft(), {"analysis": own})).plan

@@ -128,6 +128,7 @@ def test_wide_table_gets_a_landscape_page_with_its_heading():
     assert {"Spending", *FIGURES} <= set(text_of(wide).split())
 
 
+@pytest.mark.extended
 def test_wide_table_survives_word():
     markdown = paper(WIDE_TABLE)
     exported = render_docx(markdown).content
@@ -192,6 +193,7 @@ def test_check_names_replaced_characters(sqlite_database):
     assert "I replace them: 北 as Bei\n" in text
 
 
+@pytest.mark.extended
 def test_subheading_of_a_practice_never_ends_a_page():
     text = "\n\n".join(f"**Step {at}**\n\n{'We visit. ' * 25}" for at in range(60))
     practice = make_practice(1, description=text, formatted=("description",))

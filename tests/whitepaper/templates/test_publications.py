@@ -79,6 +79,7 @@ def test_longest_practice_fits_one_booklet_page():
     assert all("Lessons for others." in page.extract_text() for page in sheets)
 
 
+@pytest.mark.extended
 def test_slides_show_key_messages_or_selected_practice(sample):
     deck = pptx.Presentation(render(sample, PublicationKind.SLIDES))
     _, slide = pptx.Presentation(

@@ -109,7 +109,6 @@ def test_attendance_is_editable_until_minutes_are_approved(slack, db, sig, meeti
     assert "attendance_mark" not in str(reply.blocks)
 
 
-@pytest.mark.essential
 def test_concurrent_edit_shows_both_versions(slack, db, sig, meeting):
     chair = open_form(slack)
     with db.begin() as session:

@@ -95,7 +95,6 @@ def test_substitute_need_not_be_named(slack, db, card, meeting):
     slack.wait_until(lambda: messages_with(member, CHANNEL, "a colleague as your"))
 
 
-@pytest.mark.essential
 def test_substitute_is_validated_and_counts_as_attending(slack, db, card, meeting):
     member = slack.person("UMEMBER")
     (message,) = [m for m in member.messages(CHANNEL) if m.text == "Come?"]

@@ -273,6 +273,7 @@ def test_long_list_keeps_its_page(slack, convenor, clock, sig):
     wait_for_home(slack, member, "1 to 10 of 24")
 
 
+@pytest.mark.extended
 def test_member_of_several_groups_switches_group(slack, convenor, sig, meeting):
     db = convenor.deps.db
     with db.begin() as session:
@@ -306,6 +307,7 @@ def test_newcomer_joins_from_home(slack, convenor, sig, meeting):
     wait_for_home(slack, member, "M-1: Monthly meeting")
 
 
+@pytest.mark.extended
 def test_someone_in_the_channel_joins_without_a_command(slack, sig, meeting):
     newcomer = open_home(slack, "UNEW")
     assert "/sig" not in view_text(newcomer.home)

@@ -196,7 +196,6 @@ def test_rsvp_request_is_saved_after_one_click(member, meeting):
     assert "not attending" in member.press(question, "Yes").text
 
 
-@pytest.mark.essential
 def test_decision_is_found_by_topic(slack, chair, meeting):
     chair.form("we agreed that the paper appears under an open licence")
     chair.submit()

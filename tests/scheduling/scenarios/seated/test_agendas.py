@@ -243,7 +243,6 @@ def test_member_edits_only_own_proposal(slack, db, sig, meeting, command):
         assert "agenda_accept" not in str(agenda.blocks)
 
 
-@pytest.mark.essential
 def test_concurrent_edit_shows_both_titles(slack, db, sig, meeting, command):
     (item,) = add_items(db, sig.id, meeting, "First words")
     chair = slack.person("UCHAIR")

@@ -104,7 +104,6 @@ def test_edited_message_is_previewed_again(slack, db, sig, meeting, chair):
     assert titles(db, sig, meeting) == []
 
 
-@pytest.mark.essential
 def test_full_or_cancelled_meeting_is_unchanged(slack, db, sig, meeting, chair):
     post = send(slack, chair, AGENDA)
     add_items(db, sig.id, meeting, *map(str, range(58)))
