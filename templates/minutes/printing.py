@@ -45,6 +45,7 @@ _AGENDA = re.compile(r"(?m)^## Agenda\n\n((?:- .+\n)+)")
 _ATTENDANCE = re.compile(
     rf"(?s)\A### (?:{places.ATTENDANCE}|Present)\n\n(.*?)(?=\n### |\Z)"
 )
+_NAMES_ATTENDEES = re.compile(r"(?m)^(?:### By name|Also present: |Guests: )")
 _STRUCK = re.compile(r"&#126;&#126;(\S[^|\n]{0,2000}?)&#126;&#126;")
 _ONLY_APOLOGIES = re.compile(r"(?<=\n## )Present(?=\n\nApologies: )")
 _LINE_END = re.compile(r"(?m)\. (?=[A-Z])|(?<=[?!]) (?=[A-Z])| \||\s*(?:<br ?/?>|\\)?$")
@@ -148,7 +149,7 @@ def _approvals(record: MinutesSource, text: str) -> list[str]:
 
 
 def _without_named_guests(text: str, record: MinutesSource) -> str:
-    """Count only the invited guests whom the notes don't name."""
+    """Count only the invited guests whom the attendance doesn't name."""
     named = set[str]()
     for each in imports_in_force(record.versions):
         if each.has_text and each.attendance_read:
@@ -156,7 +157,7 @@ def _without_named_guests(text: str, record: MinutesSource) -> str:
             before = each.attendance_before.external_present
             named |= set(each.attendance_read.external_present).difference(before)
     guests = set(record.meeting.attendance.external_present)
-    if not guests & named:
+    if not (guests & named and _NAMES_ATTENDEES.search(text)):
         return text
     others = len(guests - named)
     rest = f"Other invited guests: {others}.\n" if others else ""

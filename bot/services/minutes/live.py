@@ -55,6 +55,7 @@ from bot.services.meetings.threads import (
 from bot.services.minutes import statements
 from bot.services.scheduling import carryover
 from storage.actions import records as action_rows
+from storage.actions import statements as statement_rows
 from storage.common import outbox
 from storage.common.database import Database, lock_globally
 from storage.group import sigs as sig_rows
@@ -310,7 +311,7 @@ def load_record(
 def _with_newcomer(work: UnitOfWork, entry: MinutedAction) -> MinutedAction:
     """Print an owner who hadn't joined yet as the notes have them."""
     written = entry.action.detail.partition(OWNER_NOTE)[2]
-    if not written:
+    if not written or _is_reassigned(work, entry.action):
         return entry
     offers = work.find_messages(
         kind=MessageKind.ACTION_OFFERED, object_id=entry.action.id
@@ -321,6 +322,13 @@ def _with_newcomer(work: UnitOfWork, entry: MinutedAction) -> MinutedAction:
         return entry
     owner = " and ".join(filter(None, (entry.owner, written)))
     return replace(entry, owner=owner, newcomer=written)
+
+
+def _is_reassigned(work: UnitOfWork, action: ActionItem) -> bool:
+    """Whether an action's owner differs from any that minutes gave beside a name."""
+    said = statement_rows.all_statements(work.session, work.sig.id, action_id=action.id)
+    earlier = {each.owner for each in said if each.owner_text}
+    return bool(earlier) and action.owner not in earlier
 
 
 def warm_up(db: Database, clock: Clock) -> None:

@@ -9,6 +9,7 @@ from templates.minutes import printing
 
 from support.databases import stored
 from support.meetings.monthly_minutes import after_first_minutes, owner_of, table, write
+from support.meetings.saved_notes import NAMES
 
 pytestmark = pytest.mark.extended
 
@@ -105,3 +106,22 @@ def test_owner_who_left_before_the_meeting_is_not_printed(group):
     group.save(3, "We talked.")
 
     assert "| Pay the bill | owner to be confirmed |" in group.printed(3)
+
+
+def test_guest_is_counted_if_only_the_text_names_them(group):
+    guest = {"role": "external", "cluster_id": None, "expires_on": date(2028, 1, 1)}
+    stored.update(group.database, "membership", guest, role="member")
+
+    group.save(2, "It rained.\n\nPresent: Anna, Piet")
+
+    assert "Invited guests: 2." in group.printed(2)
+
+
+def test_newcomer_is_not_printed_after_a_handover(group, monkeypatch):
+    monkeypatch.setitem(NAMES, "UNEW", "Jo Doe")
+    group.save(2, "Action: Jo Doe to pay the bill")
+    group.save(3, "A-2 goes to Piet")
+    group.save(4, "A-2 done")
+
+    assert "| Pay the bill | Jo Doe |" in group.printed(2)
+    assert "| Pay the bill | Lisbon Health Cluster |" in group.printed(4)
