@@ -16,9 +16,7 @@ from templates.minutes.markdown import editable
 _NOTES = "\n## Notes\n\n"
 _TITLE_WORDS = "notes minutes meeting call recap agenda monthly of for the from on"
 _ROLL = rf"\W*(?:{vocabulary.PRESENT}|{vocabulary.ABSENT})\W*:\W*\w.*"
-_GREETING = re.compile(
-    r"(?:hi|hello|dear)(?: all| everyone| colleagues| members)?[,!]? *"
-)
+_GREETING = re.compile(r"(?:hi|hello|dear)(?: [a-z]+)?[,!]? *")
 _SIGNATURE = (
     rf"\n{vocabulary.SIGN_OFF},?(?: *\n(?P<name>[a-z]+(?:[ -][a-z]+)?))? *"
     r"(?P<details>(?:\n++(?!#).++){,15}?) *(?=\n*$|\n+###? )"
@@ -38,8 +36,8 @@ _FROM_AGENDA = re.compile(
     r"| — [A-Z][a-z ]+, (?:[^,\n]+, )?\d+ min(?= *$)"
     r"|(?::arrows(?:_|&#95;)counterclockwise:|\U0001f504) (?=\W*carried over)"
 )
-_SENT_FROM = re.compile(r"(?m)^(?:Sent from (?:my|Outlook)|Get Outlook for)\b.{,30}\n?")
 _EARLIER_MAIL = f"\n### {mail.EARLIER_MESSAGE}\n"
+_HEADING_AND_LINE = re.compile(r"\n## (.+)\n\n(.+)")
 _RECORD = re.compile(r"\([AD]-\d")
 _SUBJECT = re.compile(r"(?i)^subject: .*\n+(?=dear |hi |hello )")
 _COURTESY = re.compile(r"^(?:thanks?|many|here|please|below|as?|the|we|short)(?= )")
@@ -54,12 +52,12 @@ _BRIEF_TOPIC = re.compile(r"[A-Z]\w+(?: \w+)?(?<!ed)(?<!done)(?<! ok)")
 
 def with_layout(text: str, meeting: Meeting) -> str:
     """Drop a title, greeting and signature, move attendance up, and mark headings."""
+    if _NOTES not in text:
+        return _without_own_title(text, meeting)
     head, separator, notes = text.partition(_NOTES)
-    if not separator:
-        return text
     attendance = attendance_of(head + separator)
     known = _title_words(head, meeting)
-    notes = _without_quoted_mail(_SENT_FROM.sub("", notes))
+    notes = _without_quoted_mail(notes)
     text = _SUBJECT.sub("", _FROM_AGENDA.sub("", notes))
     lines = _without_signature(text).split("\n")
     roll = []
@@ -74,13 +72,31 @@ def with_layout(text: str, meeting: Meeting) -> str:
         listed = attendance.rstrip()
         names = f"### By name\n\n{HARD_BREAK.join(roll)}"
         head = head.replace(listed, f"{listed}\n\n{names}", 1)
-    if "\n### " not in notes:
+    if "\n##" not in notes:
         agenda = {item.title.casefold() for item in meeting.agenda}
         lines = [*_with_headings(lines, agenda | OTHER_BUSINESS)]
     notes = re.sub(r" *\n{2,}", "\n\n", "\n".join(lines)).strip()
     # After "Dear all,", some people go on in lower case.
     notes = _COURTESY.sub(lambda word: word[0].capitalize(), notes)
     return head + separator + notes if notes else head
+
+
+def _without_own_title(text: str, meeting: Meeting) -> str:
+    """Lay out notes that have headings, if the first only names the meeting."""
+    for title in _HEADING_AND_LINE.finditer(text):
+        head = text[: title.start()]
+        known = _title_words(head, meeting)
+        name, below = (fold_aligned(html.unescape(each)) for each in title.groups())
+        is_opening = vocabulary.pattern(_ROLL).fullmatch(below) or _is_title(
+            below, known
+        )
+        if is_opening and _is_title(name, known):
+            notes = text[title.start(2) :]
+            if "\n## " not in notes:
+                notes = re.sub(r"(?m)^#(?=##)", "", notes)
+            laid_out = with_layout(head + _NOTES + notes, meeting)
+            return laid_out.replace(f"{_NOTES}## ", "\n## ")
+    return text
 
 
 def _without_quoted_mail(notes: str) -> str:

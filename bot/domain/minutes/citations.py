@@ -17,12 +17,12 @@ _NUMBER = re.compile(
 )
 _SET_OFF = re.compile(r"$|[:.,;]| [^\w\s]")
 _OWNER_AND_DATE = re.compile(r" \(([A-ZÀ-Þ][\w /&]{1,40}|\d+ owners)(?:, [^(),]+)?\)")
-_SUBJECT = r"\w+(?: \w+){0,3}?"
+_SUBJECT = r"\w[\w-]*(?: \w[\w-]*){0,3}?"
 _SEVERAL_SUBJECTS = re.compile(
     rf"(?:Both )?((?:{_SUBJECT}, ){{0,5}}{_SUBJECT} and {_SUBJECT})"
     r"(?:(?: are| were| have been)(?: both| all)?|:| -) "
 )
-_NO_SUBJECT = "has have was were she he already now"
+_NO_SUBJECT = "has have was were she he already now also finally obviously"
 _OPENING_WORDS = 4
 _MAX_LIST = 200
 

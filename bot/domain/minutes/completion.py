@@ -32,6 +32,7 @@ _QUALIFIES_DROP = any_of(rf"""{vocabulary.RESERVATION}, {vocabulary.HEDGE},
     {signals.CHANGE}, unless, until, otherwise, whether, [cw]ould, should, may,
     will(?! not go| not be pursued), ahead (?:in|on|as|this|before), for now,
     this (?:month|time), {_NOT_DROPPED}""")
+_DROPS_ACTION = r"(?:we|(?:agreed|decided) to) (?:drop|cancel) this (?:action|task)"
 # Words for only a part or a stage of some work.
 _PARTS = "draft outline part section chapter structure plan idea"
 _DIGITS = re.compile(r"\b\d\b")
@@ -217,7 +218,8 @@ def _extent_of(report: str, task: str, *, is_listed: bool) -> Progress:
 def _drops(sentence: str, task: str) -> bool:
     """Whether a sentence gives up a task without any condition."""
     is_qualified = "?" in sentence or mentions(_QUALIFIES_DROP, sentence)
-    return not is_qualified and states_drop(sentence, task)
+    is_stated = mentions(_DROPS_ACTION, sentence) or states_drop(sentence, task)
+    return is_stated and not is_qualified
 
 
 def _finishes(sentence: str, task: str) -> bool:

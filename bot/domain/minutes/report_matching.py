@@ -69,7 +69,9 @@ def evidence_for(action: NotesItem, passage: Passage) -> int:
     verb = verb_of(action)
     shared = first.words & stems(action.outcome.text)
     # "The translation" names a task to translate, but "Anna sent" names nothing.
-    nouns = (rf"the {stem}(?:\w+n|is)|{stem}\w*ions?" for stem in verb & shared)
+    nouns = (
+        rf"the {stem}(?:\w+n|is)|{stem}\w*ions?|^{stem}\w*ing" for stem in verb & shared
+    )
     has_noun = any(mentions(noun, first.text) for noun in nouns)
     if not (shared - verb or has_noun) or _has_other_topic(passage, action):
         return 0

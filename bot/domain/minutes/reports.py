@@ -42,6 +42,7 @@ _ALL_DONE = re.compile(
 _QUALIFIES = "it|them|this|rest|but|however|only|except"
 # With less than this, a sentence may well be about something else.
 _CONVINCING = 3
+_UNDER_WAY = "still working on (?:it|this)|in progress|not (?:yet )?started"
 _FOR_ALL = {Progress.OPEN, Progress.PROBABLY_DROPPED}
 _PROBABLE = {Progress.PROBABLY_DONE, Progress.PROBABLY_DROPPED}
 _POSSESSIVE = re.compile(r"(\w+)['\u2019]s ")
@@ -64,6 +65,12 @@ class Report:
     is_convincing: bool = False
     is_cited: bool = False
     cited_as: str = ""
+
+    @property
+    def is_plainly_open(self) -> bool:
+        """Whether it leaves no doubt that the action is unfinished."""
+        is_open = self.is_convincing and self.progress is Progress.OPEN
+        return is_open and mentions(_UNDER_WAY, self.text)
 
 
 def approves(text: str, minutes: Approval) -> bool:

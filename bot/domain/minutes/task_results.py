@@ -85,6 +85,8 @@ _DAY = re.compile(
 _BREAK = re.compile(
     r"[,;:.!()]| [-\u2013>]+ | and (?=\w+ \w|\w+ed\b)| so | which | because "
     r"| (?:says|said|told|reported|confirmed|informed|me|us) that "
+    r"| (?:says|said|reported|confirmed) (?=the .* (?:is|was|went) )"
+    r"| (?:presented|showed) (?=(?:the|his|her) [^,.]+, which )"
 )
 _FINISHED_AFTER_LABEL = re.compile(rf"(?i)(?::| -) (?:{_COMPLETED})")
 _NAME = re.compile(r"[A-ZÀ-Þ]\w*(?: +[A-ZÀ-Þ]\w*)?")
@@ -184,6 +186,8 @@ def _phrases_around(
     before = _AUXILIARIES.sub("", verb.string[: verb.start()])
     after = _AUXILIARIES.sub("", verb.string[verb.end() :])
     if re.search(r"(?i)\b(?:the|an?) $", before):  # "the updated list"
+        if mentions("finished|completed", verb[0]):
+            yield after
         return
     preposition, _, rest = after.strip().partition(" ")
     is_by_member = not _head(before) or _is_person(before, task)

@@ -109,6 +109,11 @@ _SPEAKERS = "Find three speakers for the webinar"
         ("Launch the directory", "The directory went live on 1 Feb.", True),
         ("Circulate the table", "Table: Anna circulated it last Thursday.", True),
         ("Survey the wards", "Ward survey (me): completed since last meeting", True),
+        ("Prepare the programme", "Piet shared the finished programme.", True),
+        ("Prepare the programme", "Piet shared the finished outline.", False),
+        ("Send the programme", "Piet showed the finished programme.", False),
+        ("Send the invitation", "Anna confirmed the invitation went out.", True),
+        ("Compare the fees", "Jo presented his comparison, which is complete.", True),
         ("Meet the mayor", "The meeting with the mayor took place.", True),
     ],
 )

@@ -388,6 +388,54 @@ def test_no_is_not_taken_for_a_note(database):
     assert not item.report
 
 
+def test_agreement_to_drop_this_action_cancels_it(group):
+    text = "Speaker: the agency has no speaker. The group agreed to drop this action."
+
+    (item,) = draft_of(group, text).items
+
+    assert (item.selected, item.is_cancelled, item.numbers) == (True, True, (1,))
+
+
+def test_task_is_named_by_its_gerund(database):
+    group = after_first_minutes(database, "Action: Piet to proofread the draft")
+
+    (item,) = draft_of(group, "Proofreading by Piet is cancelled.").items
+
+    assert item.is_cancelled
+
+
+def test_adverb_leaves_several_actions_ticked(group):
+    text = "The one-pager and the programme are obviously done."
+
+    ticked = [each.numbers for each in draft_of(group, text).to_review if each.selected]
+
+    assert ticked == [(2,), (5,)]
+
+
+def test_action_that_is_plainly_under_way_is_not_asked_about(group):
+    draft = draft_of(group, "One-pager: Anna is still working on it.")
+
+    assert (2,) not in [each.numbers for each in draft.to_review]
+
+
+def test_same_date_is_that_of_the_task_before(group):
+    text = "Anna will pay the bill by 10 March. Piet will order lunch, same date."
+
+    first, second = draft_of(group, text).items
+
+    assert (second.text, second.due) == ("Order lunch", first.due)
+
+
+def test_attendance_in_an_emails_own_words(group):
+    cases = {
+        "A short one today, only Piet, Jo and me.": ("pt",),
+        "Thanks for the call! Piet and Jo were there.\n\nBest,\nAnna": ("ee", "pt"),
+        "Piet and Jo were there.\n\nBest,\nAnna": ("pt",),
+    }
+    for text, clusters in cases.items():
+        assert {*draft_of(group, text).attendance.present} == {*clusters}, text
+
+
 def test_formal_undertaking_is_ticked(group):
     for text in ("Piet undertook to cost the bus.", "Piet shall cost the bus."):
         (item,) = draft_of(group, text).items

@@ -47,6 +47,30 @@ def test_phone_footer_and_a_quoted_message_are_not_printed(group):
     assert not any(word in text for word in ("regards", "iPhone", "late.", "Earlier"))
 
 
+def test_mail_servers_notices_are_neither_read_nor_printed(group):
+    notes = (
+        "CAUTION: This email originated from outside the organisation.\n\nHi Zora,\n\n"
+        "The budget is confidential.\n\n"
+        "This message is confidential and intended only for the addressee.\n"
+        "Please consider the environment before printing this email."
+    )
+    assert not group.preview(2, notes).draft.items
+
+    text = printed(group, notes).split("## Notes\n\n")[1]
+
+    assert text.startswith("The budget is confidential.\n\n## ")
+
+
+def test_title_and_attendance_above_own_headings_are_not_repeated(group):
+    notes = "# Notes 12 Feb 2027\nPresent: Anna, Jo\n## Budget\nWe talked."
+
+    head, body = printed(group, notes).split("\n## Budget\n")
+
+    assert "### By name\n\nPresent: Anna, Jo" in head
+    assert "Notes" not in head
+    assert body.startswith("\nWe talked.")
+
+
 def test_longer_message_below_a_reply_is_printed(group):
     quoted = (
         "> On 4 Feb 2027, Jo Doe wrote:\n> We talked about the fair at some length."

@@ -25,6 +25,13 @@ _SIGN_OFF = rf"{vocabulary.SIGN_OFF}(?:[,!.] ?(?P<name>[^,.!?:]*)|$)"
 _AI_NOTICE = re.compile(
     r"(?im)^[^\w\n]{0,9}Generated\sby\sAI(?:\W.{0,40}\baccuracy)?[^\w\n]{0,9}$\n?"
 )
+_BOILERPLATE = re.compile(
+    r"(?im)^[^\w\n]{0,9}(?:(?:sent from (?:my|outlook)|get outlook for)\b.{0,30}"
+    r"|(?:caution|warning|external)\b.{0,60}\b(?:originated|came|sent) from outside.*"
+    r"|(?:please )?(?:consider|think of) the environment before.{0,40}"
+    r"|this (?:e-?mail|message)\b.{0,60}\bconfidential\b.{0,200}"
+    r"\b(?:intended|addressee|in error)\b.*)$\n?"
+)
 EARLIER_MESSAGE = "Earlier message"
 
 
@@ -60,13 +67,18 @@ def split_thread(text: str) -> list[MailMessage]:
 
 
 def without_headers(text: str) -> str:
-    """Return notes without email headers, addresses, quote marks or an AI notice."""
-    text = _AI_NOTICE.sub("", text)
+    """Return notes without email headers, addresses, quote marks or boilerplate."""
+    text = without_boilerplate(text)
     messages = split_thread(text)
     if not any(message.is_mail for message in messages):
         return text
     bodies = (_without_addresses(message.body) for message in messages)
     return f"\n\n# {EARLIER_MESSAGE}\n\n".join(bodies)
+
+
+def without_boilerplate(text: str) -> str:
+    """Remove the lines that a mail or meeting program has added."""
+    return _BOILERPLATE.sub("", _AI_NOTICE.sub("", text))
 
 
 def resembles_header(line: str) -> bool:

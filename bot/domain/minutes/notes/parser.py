@@ -18,9 +18,9 @@ from bot.domain.minutes.notes.agreements import Assembly
 from bot.domain.minutes.notes.informal import informal_score
 from bot.domain.minutes.notes.items import ItemCollector
 from bot.domain.minutes.notes.lines import NotesLine, normalise_spaces, read_lines
-from bot.domain.minutes.notes.mail import MailMessage, split_thread
+from bot.domain.minutes.notes.mail import MailMessage, split_thread, without_boilerplate
 from bot.domain.minutes.notes.margins import with_margin_restored
-from bot.domain.minutes.notes.models import ParsedNotes, TextKind
+from bot.domain.minutes.notes.models import Attendee, ParsedNotes, TextKind
 from bot.domain.minutes.notes.participants import attendance_reports
 from bot.domain.minutes.notes.participants.attendance import read_attendance
 from bot.domain.minutes.notes.people import NameRecogniser
@@ -53,6 +53,8 @@ _PLANNED = "(?:agreed|decided|proposed|suggested) (?:to|that|on)"
 _STILL_TO_COME = f"{signals.CHANGE}|will|for(?= $)"
 _FREE_TEXT = {Place.TITLE, Place.HEADING, Place.PROSE}
 _STATEMENTS = {Place.PROSE, Place.DECISION}
+_THANKS = r"thank(?:s| you)(?: all)? for (?:\w+ ){0,3}(?:call|meeting|discussion|today)"
+_OPENING = 200
 _MAX_MESSAGES = 20
 _COURTESY_WORDS = 12
 _SHORT_TEXT = 5000
@@ -85,7 +87,7 @@ def parse_notes(
     if present is not None:
         return ParsedNotes(kind=TextKind.TRANSCRIPT, present=present)
     parse = partial(_parse, held_on=held_on, group=group, is_day_known=is_day_known)
-    messages = split_thread(text)
+    messages = split_thread(without_boilerplate(text))
     if len(messages) == 1 and not messages[0].sender:
         messages = [replace(messages[0], sender=author)]
     return _parse_thread(messages, parse)
@@ -181,6 +183,14 @@ def _may_correct(reply: str) -> bool:
     return has_facts or _is_correction(reply) or len(reply.split()) > _COURTESY_WORDS
 
 
+def _shows_presence(message: MailMessage, listed: Sequence[Attendee]) -> bool:
+    """Whether an email thanks for the meeting, and lists only the others who came."""
+    first_name = message.sender.partition(" ")[0]
+    is_listed = any(each.name.partition(" ")[0] == first_name for each in listed)
+    thanks = vocabulary.mentions(_THANKS, message.body[:_OPENING])
+    return bool(first_name) and message.is_mail and thanks and not is_listed
+
+
 def _parse(
     message: MailMessage, *, held_on: date, group: OwnerIndex | None, is_day_known: bool
 ) -> ParsedNotes:
@@ -192,6 +202,8 @@ def _parse(
         if value:
             lines.insert(0, NotesLine(text=f"{label}: {value}", label=label))
     present, absent = read_attendance(list(with_sections(lines)), message.sender)
+    if present and _shows_presence(message, present + absent):
+        present += (Attendee(message.sender),)
     stated_on = meeting_date(lines, held_on)
     people = NameRecogniser(
         "\n".join(line.text for line in lines), present + absent, group, message.sender

@@ -91,6 +91,7 @@ _AGREED_TO = r"(?:[^:.]{1,80}: )?(?:agreed|decided) (?:not )?to \w+ \S"
 _SPEAKER = re.compile(
     r"\b([A-ZÀ-Þ]\w+(?: [A-ZÀ-Þ]\w+)?) (?:said|asked|confirmed|described|explained"
     r"|presented|proposed|reported|suggested|thanked|noted|raised|showed|mentioned"
+    r"|shared|announced|welcomed|introduced|reviewed"
     r"|highlighted|emphasi[sz]ed|outlined|pointed out|walked through)\b"
 )
 _ALL_PRESENT = re.compile(

@@ -35,6 +35,7 @@ _GROUP_NAME = re.compile(
 )
 _PLAIN_HEADING = re.compile(r"(?!AOB|Other|Misc)\w+(?: \w+){0,2}")
 _SUBJECT = re.compile(r"[A-ZÀ-Þ]\w+(?: [A-ZÀ-Þ]\w+)?(?=[ :])")
+_SAME_DATE = re.compile(r",? (?:by |with )?(?:the )?same (?:date|deadline)(?=\W*$)")
 _CONDITION = f"^(?:if|unless|in case|{vocabulary.HEDGE})"
 
 
@@ -66,6 +67,7 @@ class ProseTaskCollector:
         for before, sentence, after in _with_neighbours(line.text):
             topic = _subject_of(sentence, before, people) or _topic_of(line, previous)
             task = with_next_deadline(sentence, after, self._reader)
+            task = self._with_same_date(task)
             is_statement = _is_statement(sentence)
             if is_statement and self.add_assigned(
                 task, line, topic, is_review=is_review
@@ -111,6 +113,11 @@ class ProseTaskCollector:
             firm = replace(action, selected=is_new and not action.is_done)
             self._assigned.append(with_topic(firm, label or topic))
         return True
+
+    def _with_same_date(self, sentence: str) -> str:
+        """Replace "same date" by the due date of the task before it."""
+        due = self._assigned[-1].due if self._assigned else None
+        return _SAME_DATE.sub(f" by {due:%-d %B %Y}", sentence) if due else sentence
 
     def _planned_task(self, sentence: str) -> str:
         is_casual = self._assembly.may_be_casual and not self._assembly.speaks_german

@@ -140,6 +140,7 @@ CHAIR = _any("""(?:co-|vice.)?chair(?:s|ed by|person|man)?, scribes?,
 NEXT_MEETING = _any("""(?:date of (?:the )?)?next (?:meeting|call), prochaine reunion,
     nachste[rs]? (?:sitzung|termin|treffen), volgende vergadering, proxima reunion""")
 SIGN_OFF = _any("""(?:best |kind |warm )?(?:regards|wishes), (?:all the )?best, cheers,
+    abracos?, ciao, (?:cordiali )?saluti, pozdrawiam,
     (?:bien )?cordialement, (?:viele|beste|liebe) gru(?:ss|ß)e, groet(?:jes|en)?,
     mit freundlichen gru(?:ss|ß)en, met vriendelijke groet, (?:un )?saludos?""")
 OTHER_HEADING = _any(f"""{NEXT_MEETING}, agenda, summary, quick recap, details, notes,
@@ -335,7 +336,8 @@ LEFT_OPEN = _any("""(?:left|remains?|still) (?:open|unresolved|undecided),
 PROCEDURAL = _any("""(?:approved|adopted) the (?:[a-z']+ )?(?:minutes|agenda),
     (?:last|previous) (?:meeting|time|month|year), to (?:reconvene|meet again), to
     (?:further )?(?:discuss|revisit|explore|consider|think|investigate|look|follow up),
-    to continue (?:the |this )?discuss[a-z]+""")
+    to continue (?:the |this )?discuss[a-z]+,
+    to (?:drop|cancel|close) th(?:is|e) (?:action|task)(?! [a-z])""")
 OPINION = _any(r"""importan(?:t|ce), value, needs?, (?:good|best)(?! practice), better,
     useful, difficult, challeng[a-z]+, might, could, seems?, was, were, interesting,
     (?<!\d )(?<!in )(?<!of )(?<!by )(?<!the )may(?= [a-z]), valuable, beneficial,

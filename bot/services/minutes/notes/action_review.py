@@ -236,7 +236,7 @@ def _checklist(
         if own := [
             each for each in reports if each.action.numbers[0] in action.numbers
         ]:
-            listed += map(_as_reported, own)
+            listed += (_as_reported(each) for each in own if not each.is_plainly_open)
         elif is_due or is_touched:
             listed.append(action)
     return tuple(listed[:_MAX_TO_REVIEW])

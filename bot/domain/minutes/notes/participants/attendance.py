@@ -80,6 +80,7 @@ _SENTENCES = (
             rf"(?:{_THEN_ABSENT})?\.?"
         ),
     ),
+    (NotesSection.PRESENT, r".{0,120}(?:,|was|were) (?:only|just) (.+,.+ and me)\.?"),
     (NotesSection.PRESENT, r".{0,120}? with (.+) (?:present|in attendance)\.?"),
     (NotesSection.PRESENT, rf"{_AFTER_MEETING}((?:[^,;()]+, ){{2,}}[^;()]+).*"),
     (NotesSection.ABSENT, rf"{_AFTER_MEETING}[^;()]+; ([^;()]+?) {_WERE_ABSENT}\).*"),
