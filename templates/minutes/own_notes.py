@@ -16,7 +16,9 @@ from templates.minutes.markdown import editable
 _NOTES = "\n## Notes\n\n"
 _TITLE_WORDS = "notes minutes meeting call recap agenda monthly of for the from on"
 _ROLL = rf"\W*(?:{vocabulary.PRESENT}|{vocabulary.ABSENT})\W*:\W*\w.*"
-_GREETING = re.compile(r"(?:hi|hello|dear)(?: [a-z]+)?[,!]? *")
+_GREETING = re.compile(
+    r"(?:hi|hello|dear)(?: all| everyone| colleagues| members| [a-z]+(?=,))?[,!]? *"
+)
 _SIGNATURE = (
     rf"\n{vocabulary.SIGN_OFF},?(?: *\n(?P<name>[a-z]+(?:[ -][a-z]+)?))? *"
     r"(?P<details>(?:\n++(?!#).++){,15}?) *(?=\n*$|\n+###? )"
@@ -87,10 +89,8 @@ def _without_own_title(text: str, meeting: Meeting) -> str:
         head = text[: title.start()]
         known = _title_words(head, meeting)
         name, below = (fold_aligned(html.unescape(each)) for each in title.groups())
-        is_opening = vocabulary.pattern(_ROLL).fullmatch(below) or _is_title(
-            below, known
-        )
-        if is_opening and _is_title(name, known):
+        is_roll = vocabulary.pattern(_ROLL).fullmatch(below)
+        if _is_title(name, known) and (is_roll or _is_title(below, known)):
             notes = text[title.start(2) :]
             if "\n## " not in notes:
                 notes = re.sub(r"(?m)^#(?=##)", "", notes)

@@ -19,6 +19,7 @@ _STATUS = 3
 _ENOUGH = 2
 # An action's number or full title outranks any other evidence.
 _CITED = 100
+_AS_NOUN = r"the {stem}(?:\w+n|is)|{stem}\w*ions?|^{stem}\w*ing (?:by|is|was)"
 _LABEL = re.compile(r"(\w+(?: \w+){1,3}): ")
 _SUBJECT = re.compile(r"the (\w+(?: \w+){0,2}?) (?:is|are|was|were|has|have) ")
 
@@ -69,9 +70,7 @@ def evidence_for(action: NotesItem, passage: Passage) -> int:
     verb = verb_of(action)
     shared = first.words & stems(action.outcome.text)
     # "The translation" names a task to translate, but "Anna sent" names nothing.
-    nouns = (
-        rf"the {stem}(?:\w+n|is)|{stem}\w*ions?|^{stem}\w*ing" for stem in verb & shared
-    )
+    nouns = (_AS_NOUN.format(stem=stem) for stem in verb & shared)
     has_noun = any(mentions(noun, first.text) for noun in nouns)
     if not (shared - verb or has_noun) or _has_other_topic(passage, action):
         return 0

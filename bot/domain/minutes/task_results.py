@@ -89,6 +89,7 @@ _BREAK = re.compile(
     r"| (?:presented|showed) (?=(?:the|his|her) [^,.]+, which )"
 )
 _FINISHED_AFTER_LABEL = re.compile(rf"(?i)(?::| -) (?:{_COMPLETED})")
+_HANDS_IN = "(?:shared|presented|showed|sent|circulated) the (?:finished|completed)"
 _NAME = re.compile(r"[A-ZÀ-Þ]\w*(?: +[A-ZÀ-Þ]\w*)?")
 _PRONOUNS = re.compile(
     r"(?i)\b(?:I|me|we|s?he|they|it|them|this|that|my|all(?: \d+(?= *$))?|and|the"
@@ -186,7 +187,7 @@ def _phrases_around(
     before = _AUXILIARIES.sub("", verb.string[: verb.start()])
     after = _AUXILIARIES.sub("", verb.string[verb.end() :])
     if re.search(r"(?i)\b(?:the|an?) $", before):  # "the updated list"
-        if mentions("finished|completed", verb[0]):
+        if mentions(_HANDS_IN, verb.string) and " of " not in after:
             yield after
         return
     preposition, _, rest = after.strip().partition(" ")

@@ -111,6 +111,8 @@ _SPEAKERS = "Find three speakers for the webinar"
         ("Survey the wards", "Ward survey (me): completed since last meeting", True),
         ("Prepare the programme", "Piet shared the finished programme.", True),
         ("Prepare the programme", "Piet shared the finished outline.", False),
+        ("Write the report", "Everyone is waiting for the finished report.", False),
+        ("Write the report", "Jo showed the finished report of another group.", False),
         ("Send the programme", "Piet showed the finished programme.", False),
         ("Send the invitation", "Anna confirmed the invitation went out.", True),
         ("Compare the fees", "Jo presented his comparison, which is complete.", True),

@@ -402,6 +402,7 @@ def test_task_is_named_by_its_gerund(database):
     (item,) = draft_of(group, "Proofreading by Piet is cancelled.").items
 
     assert item.is_cancelled
+    assert not draft_of(group, "Proofreading costs were dropped.").items
 
 
 def test_adverb_leaves_several_actions_ticked(group):
@@ -430,7 +431,7 @@ def test_attendance_in_an_emails_own_words(group):
     cases = {
         "A short one today, only Piet, Jo and me.": ("pt",),
         "Thanks for the call! Piet and Jo were there.\n\nBest,\nAnna": ("ee", "pt"),
-        "Piet and Jo were there.\n\nBest,\nAnna": ("pt",),
+        "Thanks for chairing today. Piet and Jo were there.\n\nBest,\nAnna": ("pt",),
     }
     for text, clusters in cases.items():
         assert {*draft_of(group, text).attendance.present} == {*clusters}, text

@@ -61,6 +61,19 @@ def test_mail_servers_notices_are_neither_read_nor_printed(group):
     assert text.startswith("The budget is confidential.\n\n## ")
 
 
+def test_sentence_that_resembles_a_notice_is_printed(group):
+    lines = (
+        "Hello world",
+        "Sent from my desk to the board",
+        "Warning: the funding came from outside the EU.",
+        "This message from the board is confidential and intended for members.",
+    )
+
+    text = printed(group, "\n\n".join(lines))
+
+    assert all(line in text for line in lines)
+
+
 def test_title_and_attendance_above_own_headings_are_not_repeated(group):
     notes = "# Notes 12 Feb 2027\nPresent: Anna, Jo\n## Budget\nWe talked."
 

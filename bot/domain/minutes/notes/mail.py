@@ -25,12 +25,14 @@ _SIGN_OFF = rf"{vocabulary.SIGN_OFF}(?:[,!.] ?(?P<name>[^,.!?:]*)|$)"
 _AI_NOTICE = re.compile(
     r"(?im)^[^\w\n]{0,9}Generated\sby\sAI(?:\W.{0,40}\baccuracy)?[^\w\n]{0,9}$\n?"
 )
+# Each is a whole line in its usual wording, so that no sentence of the notes is lost.
 _BOILERPLATE = re.compile(
-    r"(?im)^[^\w\n]{0,9}(?:(?:sent from (?:my|outlook)|get outlook for)\b.{0,30}"
-    r"|(?:caution|warning|external)\b.{0,60}\b(?:originated|came|sent) from outside.*"
-    r"|(?:please )?(?:consider|think of) the environment before.{0,40}"
-    r"|this (?:e-?mail|message)\b.{0,60}\bconfidential\b.{0,200}"
-    r"\b(?:intended|addressee|in error)\b.*)$\n?"
+    r"(?im)^[^\w\n]{0,9}(?:(?:sent from|get) (?:my )?"
+    r"(?:iphone|ipad|phone|mobile|galaxy|outlook for \w+)\W{0,3}"
+    r"|(?:\w+\W{1,3})?this e-?mail (?:originated|was sent) from outside.{0,200}"
+    r"|(?:please )?(?:consider|think of) the environment before printing.{0,20}"
+    r"|this (?:e-?mail|message)(?: and any \w+)? (?:is|are|may (?:be|contain))"
+    r" confidential.{0,200}\b(?:recipient|addressee|in error).{0,600})$\n?"
 )
 EARLIER_MESSAGE = "Earlier message"
 

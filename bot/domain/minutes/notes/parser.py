@@ -53,7 +53,9 @@ _PLANNED = "(?:agreed|decided|proposed|suggested) (?:to|that|on)"
 _STILL_TO_COME = f"{signals.CHANGE}|will|for(?= $)"
 _FREE_TEXT = {Place.TITLE, Place.HEADING, Place.PROSE}
 _STATEMENTS = {Place.PROSE, Place.DECISION}
-_THANKS = r"thank(?:s| you)(?: all)? for (?:\w+ ){0,3}(?:call|meeting|discussion|today)"
+_THANKS = (
+    r"thank(?:s| you)(?: all)? for (?:(?:the|an?) (?:\w+ )?(?:call|meeting)|today)"
+)
 _OPENING = 200
 _MAX_MESSAGES = 20
 _COURTESY_WORDS = 12

@@ -47,7 +47,7 @@ _ENDS_WITH_VERDICT = (
 _IMPERSONAL = (
     rf"\b(?:{vocabulary.IT_WAS_DECIDED}(?! by (?!all))(?=,? \S+ \S)"
     r"|(?:accounts|payments?|invoices|budget|precept|report|policy|purchase|quote"
-    r"|paper|draft|programme|work plan)"
+    r"|paper|draft|work plan)"
     r"(?: \S+){0,6}"
     r" (?:was|were) (?:\w+ and )?(?:approved|adopted|authorised)(?! by| at| in| last)"
     rf"|(?:suggested|proposed) .{{1,200}}? and {vocabulary.GROUP} agreed(?=\.?$)"
