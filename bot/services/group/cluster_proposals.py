@@ -132,11 +132,13 @@ def decline_cluster(
     return _notice(work, proposal)
 
 
-def withdraw_proposal(work: UnitOfWork, person_id: int) -> None:
+def withdraw_proposal(
+    work: UnitOfWork, person_id: int, *, keeps_credit: bool = False
+) -> None:
     """Remove the cluster of an open proposal that is about to be erased or replaced.
 
     Without the proposal it would count as confirmed. It stays if someone has been
-    confirmed for it.
+    confirmed for it. With ``keeps_credit``, one that has shared practices is dissolved.
     """
     proposal = cluster_proposal_rows.first(
         work.session, work.sig.id, person_id=person_id, state=ProposalState.OPEN
@@ -146,17 +148,24 @@ def withdraw_proposal(work: UnitOfWork, person_id: int) -> None:
     group = member_queries.load(work.session, work.sig)
     cluster = group.cluster(proposal.cluster_id)
     if cluster and cluster.id not in member_rules.representatives(group.members):
-        _remove(work, group, cluster)
+        _remove(work, group, cluster, keeps_credit=keeps_credit)
 
 
-def _remove(work: UnitOfWork, group: GroupSnapshot, cluster: Cluster) -> None:
+def _remove(
+    work: UnitOfWork,
+    group: GroupSnapshot,
+    cluster: Cluster,
+    *,
+    keeps_credit: bool = False,
+) -> None:
     for member in group.members:
         membership = member.membership
         if membership.cluster_id == cluster.id:
             member_rows.set_membership(
                 work.session, member_rules.without_cluster(membership)
             )
-    cluster_rows.assign_cluster(work.session, None, cluster_id=cluster.id)
+    unshared = {"number": None} if keeps_credit else {}
+    cluster_rows.assign_cluster(work.session, None, cluster_id=cluster.id, **unshared)
     cluster_rows.remove_cluster(work.session, work.sig.id, cluster)
 
 

@@ -284,7 +284,7 @@ def _erase_person(
     """Remove a person from the group and redact anything written since the search."""
     if member_rows.any_membership(work.session, work.sig.id, person.id):
         end_membership(work, person.id)
-    withdraw_proposal(work, person.id)
+    withdraw_proposal(work, person.id, keeps_credit=True)
     former = former_identifiers(work.session, work.sig.id)
     identifier, *_ = former.get(person.id, [identifiers.account])
     fingerprints.add(work.session, work.sig.id, identifiers.names, identifier)

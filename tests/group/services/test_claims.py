@@ -13,6 +13,7 @@ from bot.domain.common.errors import (
 from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Role
 from bot.domain.exchange.group import MemberRecord, merge_record
+from bot.domain.practices import ShortFormAnswers
 from bot.services import decisions, inbox, practices, surveys
 from bot.services.actions import commands as actions
 from bot.services.group import claims, clusters, members
@@ -181,6 +182,17 @@ def test_erasure_gives_no_vote_to_a_person_or_their_cluster(group):
 
     assert "Vendor" not in stored.column(group.database, "organisation.name")
     assert not group.join("UVENDOR", cluster_id=group.latvia.id).caller.actor.speaks_for
+
+
+def test_erasure_keeps_an_unconfirmed_clusters_credit_without_a_vote(group):
+    vendor = group.join("UVENDOR", proposed=NEW_CLUSTER).caller
+    idea = ShortFormAnswers(what="We call every patient")
+    group.do(practices.share, vendor, nonce="n", idea=idea)
+
+    group.do(privacy.erase, vendor, person_id=vendor.person.id)
+
+    assert group.do(practices.find, group.chair, number=1).cluster_name == "Vendor"
+    assert stored.column(group.database, "organisation.status")[-1] == "dissolved"
 
 
 def test_second_proposal_does_not_confirm_the_first(group):
