@@ -47,6 +47,12 @@ def sender_of(text: str) -> str:
     return sender[1].strip(' "*') if sender else ""
 
 
+def names_first(text: str, cluster: Cluster) -> bool:
+    """Whether one of the first lines of a text begins with a cluster's name."""
+    line = rf"(?m)^\W*{re.escape(cluster.name)}(?!\w)"
+    return bool(re.search(line, text[:_MAX_HEADER]))
+
+
 def cluster_defaults(cluster: Cluster | None) -> PracticeContent:
     """Return the default content for a practice of this cluster."""
     if cluster is None:

@@ -3,7 +3,7 @@
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.permissions import Permission
 from bot.domain.practices import Practice
-from bot.domain.practices.drafts import CreditChoice, sender_of
+from bot.domain.practices.drafts import CreditChoice, names_first, sender_of
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query
 from bot.services.practices.queries import lock_editable, own_by_nonce, require_own
 from storage.practices import records as practice_rows
@@ -38,13 +38,19 @@ def credit_to(
 
 
 def source_cluster(work: UserUnitOfWork, text: str) -> int | None:
-    """Return the cluster of a member whose email an editor pastes, or the caller's."""
-    sender = sender_of(text) if work.may(Permission.ACCEPT_PRACTICE) else ""
+    """Return the cluster that an editor's text comes from, or else the caller's.
+
+    That is its sender's if it is an email, or else the only one named at its top.
+    """
+    own = work.caller.actor.cluster_id
+    if not work.may(Permission.ACCEPT_PRACTICE):
+        return own
+    sender = sender_of(text)
     members = work.roster() if sender else ()
     senders = {
         each.membership.cluster_id
         for each in members
         if each.person.display_name == sender
     }
-    found = senders.pop() if len(senders) == 1 else None
-    return found or work.caller.actor.cluster_id
+    found = senders or {c.id for c in work.active_clusters() if names_first(text, c)}
+    return (found.pop() if len(found) == 1 else None) or own

@@ -144,6 +144,12 @@ def test_forwarded_email_loses_its_header_and_greeting():
     assert (content.title, content.description) == ("Night nurses", BODY)
 
 
+def test_subject_that_only_announces_a_practice_is_no_title():
+    head = "Subject: Our good practice for the paper\n\nHi Jo,"
+
+    assert extract_practice(f"{head}\n\nNight nurses\n\n{BODY}").title == "Night nurses"
+
+
 def test_signature_is_no_title():
     text = f"Hi Jo,\n\n{BODY}\nResults: Fewer admissions.\n\nBest, Ada"
 

@@ -46,6 +46,16 @@ def test_pasted_email_is_credited_to_its_senders_cluster(slack, convenor, chair)
     assert load_practice(convenor).cluster_id == cluster_id(convenor, "PT")
 
 
+@pytest.mark.parametrize(("line", "country"), [("{}, Porto", "PT"), ("Like {}", "EE")])
+def test_cluster_at_the_top_is_preselected(slack, convenor, chair, line, country):
+    name = stored.column(convenor.deps.db, "organisation.name")[-1]
+    open_short_form(slack, chair, channel=CHANNEL, text=f"{line.format(name)}\n{TEXT}")
+
+    share(chair, where="Porto, Portugal")
+
+    assert load_practice(convenor).cluster_id == cluster_id(convenor, country)
+
+
 def test_credit_is_chosen_and_corrected_in_the_form(slack, convenor, chair):
     own, other = (cluster_id(convenor, country) for country in ("EE", "PT"))
     open_short_form(slack, chair, channel=CHANNEL, text=TEXT)

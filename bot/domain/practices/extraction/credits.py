@@ -61,7 +61,11 @@ def split_covering_note(text: str) -> tuple[list[str], str]:
     if note is None:
         return [], text
     head = text[: note.start()]
-    subjects = [f"Subject: {_without_wish(each)}" for each in _SUBJECT.findall(head)]
+    subjects = [
+        f"Subject: {_without_wish(each)}"
+        for each in _SUBJECT.findall(head)
+        if not re.fullmatch(f"(?i){_OUR_PRACTICE}", each.strip())
+    ]
     fields = filter(None, _SUBJECT.sub("", head).strip().split("\n"))
     body = _without_wish(text[note.end() :].lstrip("\n"))
     return [*fields, " ".join(note[0].split())], "\n\n".join([*subjects, body])
