@@ -39,9 +39,11 @@ _FROM_AGENDA = re.compile(
     r"|(?::arrows(?:_|&#95;)counterclockwise:|\U0001f504) (?=\W*carried over)"
 )
 _EARLIER_MAIL = f"\n### {mail.EARLIER_MESSAGE}\n"
+# Mail programs put two dashes above a signature.
+_BELOW_DASHES = re.compile(r"\n&#45;- *((?:\n.+){1,4})(?=\s*$|\n+## )")
 _HEADING_AND_LINE = re.compile(r"\n## (.+)\n\n(.+)")
 _RECORD = re.compile(r"\([AD]-\d")
-_SUBJECT = re.compile(r"(?i)^subject: .*\n+(?=dear |hi |hello )")
+_SUBJECT = re.compile(r"(?i)^(?:(?:subject|date|sent|to): .*\n+)+(?=dear |hi |hello )")
 _COURTESY = re.compile(r"^(?:thanks?|many|here|please|below|as?|the|we|short)(?= )")
 _NUMBERED = re.compile(r"\d{1,2}[.)] ")
 # A recap that has lost its bullets: "Grid Fees: They rose."
@@ -60,6 +62,7 @@ def with_layout(text: str, meeting: Meeting) -> str:
     attendance = attendance_of(head + separator)
     known = _title_words(head, meeting)
     notes = _without_quoted_mail(notes)
+    notes = _BELOW_DASHES.sub(lambda block: _statements_in(block[1]), notes)
     text = _SUBJECT.sub("", _FROM_AGENDA.sub("", notes))
     lines = _without_signature(text).split("\n")
     roll = []

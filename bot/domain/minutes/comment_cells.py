@@ -18,6 +18,7 @@ from bot.domain.minutes.notes.vocabulary import PARTICIPLE, mentions
 _NO_DEADLINE = re.compile(
     rf"(?<! it )(?<! them )\bin (?:{'|'.join(month_name[1:])})\b(?! \d\d?\b)"
     r"|\blast \w+day"
+    r"|\b(?:is|are) (?:ill|away|off|leaving|on (?:leave|holiday))\b(?:(?! so )[^,.;])*"
 )
 _UNTIL_NEXT_MEETING = "(?:to|until|till|by|before) (?:the )?next (?:meeting|time|call)"
 _SPACED_DATE = re.compile(r"\b(\d\d?\.) (\d\d?\.)")

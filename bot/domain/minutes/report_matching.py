@@ -19,7 +19,9 @@ _STATUS = 3
 _ENOUGH = 2
 # An action's number or full title outranks any other evidence.
 _CITED = 100
-_AS_NOUN = r"the {stem}(?:\w+n|is)|{stem}\w*ions?|^{stem}\w*ing (?:by|is|was)"
+_AS_NOUN = (
+    r"the {stem}(?:\w+n|is|\w*ing(?! \w))|{stem}\w*ions?|^{stem}\w*ing (?:by|is|was)"
+)
 _LABEL = re.compile(r"(\w+(?: \w+){1,3}): ")
 _SUBJECT = re.compile(r"the (\w+(?: \w+){0,2}?) (?:is|are|was|were|has|have) ")
 

@@ -38,6 +38,7 @@ _RESULTS = {
         f"{_SENT}|{_RECEIVED}"
     ),
     "publish upload post launch": f"{_PUBLISHED}|launched|{_IS}out",
+    "open": f"{_COMPLETED}|{_PUBLISHED}|{_IS}open",
     _COLLECTS: f"{_COMPLETED}|got|collected|{_RECEIVED}",
     "book reserve secure fix schedule arrange confirm find": (
         f"{_COMPLETED}|booked|reserved|secured|confirmed|fixed"

@@ -116,6 +116,8 @@ _SPEAKERS = "Find three speakers for the webinar"
         ("Send the programme", "Piet showed the finished programme.", False),
         ("Send the invitation", "Anna confirmed the invitation went out.", True),
         ("Compare the fees", "Jo presented his comparison, which is complete.", True),
+        ("Open the registration", "The registration is open.", True),
+        ("Write the chapter", "The chapter is open.", False),
         ("Meet the mayor", "The meeting with the mayor took place.", True),
     ],
 )

@@ -389,11 +389,13 @@ def test_no_is_not_taken_for_a_note(database):
 
 
 def test_agreement_to_drop_this_action_cancels_it(group):
-    text = "Speaker: the agency has no speaker. The group agreed to drop this action."
+    for text in (
+        "Speaker: the agency has no speaker. The group agreed to drop this action.",
+        "It is too late, so the group agreed to drop the action to contact the agency.",
+    ):
+        (item,) = draft_of(group, text).items
 
-    (item,) = draft_of(group, text).items
-
-    assert (item.selected, item.is_cancelled, item.numbers) == (True, True, (1,))
+        assert (item.selected, item.is_cancelled, item.numbers) == (True, True, (1,))
 
 
 def test_task_is_named_by_its_gerund(database):
@@ -402,6 +404,7 @@ def test_task_is_named_by_its_gerund(database):
     (item,) = draft_of(group, "Proofreading by Piet is cancelled.").items
 
     assert item.is_cancelled
+    assert draft_of(group, "Piet did the proofreading.").to_review[0].selected
     assert not draft_of(group, "Proofreading costs were dropped.").items
 
 
@@ -430,6 +433,9 @@ def test_same_date_is_that_of_the_task_before(group):
 def test_attendance_in_an_emails_own_words(group):
     cases = {
         "A short one today, only Piet, Jo and me.": ("pt",),
+        "Small group today (Piet, Jo and me).": ("pt",),
+        "there: Anna, Jo. Piet and Marta on holiday": ("ee",),
+        "Piet sent apologies, everyone else was there.": ("ee",),
         "Thanks for the call! Piet and Jo were there.\n\nBest,\nAnna": ("ee", "pt"),
         "Thanks for chairing today. Piet and Jo were there.\n\nBest,\nAnna": ("pt",),
     }

@@ -39,6 +39,14 @@ def test_plain_change_is_saved_without_a_question(group):
     assert page_of(group) == ("Anna Tamm", date(2027, 3, 1), "open")
 
 
+def test_absence_is_no_second_date_in_a_handover(group):
+    report = "Piet is ill next week so it goes to Anna, due 1 March."
+
+    group.save(2, f"{PRESENT}The registration page is not done yet; {report}")
+
+    assert page_of(group) == ("Anna Tamm", date(2027, 3, 1), "open")
+
+
 def test_unticked_change_is_not_saved(group):
     group.save(2, MOVED, {0: False})
     group.save(2, f"{MOVED}\n\nIt rained.")

@@ -61,6 +61,15 @@ def test_mail_servers_notices_are_neither_read_nor_printed(group):
     assert text.startswith("The budget is confidential.\n\n## ")
 
 
+def test_header_without_a_sender_and_a_signature_below_dashes_are_left_out(group):
+    head = "Subject: Minutes\nDate: Fri, 12 Feb 2027 14:05\n\nHi everyone,"
+    end = "--\nNorth Bay vzw, Ghent\nWe meet in the annex."
+
+    text = printed(group, f"{head}\n\nIt rained.\n\n{end}")
+
+    assert "## Notes\n\nIt rained.\n\nWe meet in the annex.\n\n## " in text
+
+
 def test_sentence_that_resembles_a_notice_is_printed(group):
     lines = (
         "Hello world",

@@ -97,7 +97,8 @@ _SPEAKER = re.compile(
 _ALL_PRESENT = re.compile(
     r"(?im)(?:(?P<label>^\W{,4}(?:present|attendees|attendance|participants)\W{1,6})"
     r"|^|[.,:(] ?)"
-    r"(?:everyone|everybody|all(?: (?P<count>\w+))??(?: of us| clusters| members)?)"
+    r"(?:every(?:one|body)(?: else)?"
+    r"|all(?: (?P<count>\w+))??(?: of us| clusters| members)?)"
     r"(?(label)(?: present)?"
     r"|(?: was| were| is| are)? (?:present|there|here|came|attended))"
     r"(?:,? (?:except|but|apart from) (?P<absent>[^.;\n]+)|(?=[.,;)!]|$))"

@@ -34,7 +34,7 @@ CALLED_OFF = any_of(rf"""{vocabulary.CANCELLED}, scrapp?(?:ed)?, shelved, called
     we (?:will not|won.t|do not|don.t) (?:do|buy),
     not (?:\w+ ){{0,2}}pursu\w+,
     we (?:\w+ ){{0,3}}(?:drop|cancel|stop|strike|skip|abandon|forget),
-    (?:drop|cancel) (?:it|this|th(?:is|e) (?:action|task))(?=\W*$|[,]),
+    (?:drop|cancel) (?:(?:it|this)(?=\W*$|[,])|th(?:is|e) (?:action|task)),
     we let (?:\w+ )?(?:go|fall), falls? away, (?:give|gave|given|giving) (?:\w+ )?up,
     no (?:need|point|sense), (?:not|\w+n.t) (?:\w+ ){{1,4}}any ?(?:more|further),
     not \w+ed further, will not be done,
@@ -46,7 +46,7 @@ HANDOVER = any_of(r"""(?:tak\w+|took|hand\w*) (?:\w+ ){0,3}?over, reassigned,
     (?:do|finish|complete|handle|take|see)(?:e?s)? (?:it|this|that)(?! is| was| as),
     taking (?:it|this), mov\w+ (?:it |this )?from,
     (?:pass\w*|gives?|goes|hands?) (?:it |this |from \w+ )(?:on |over )?to,
-    (?:passes|(?:^|(?<=[-\d] ))goes|handed) to""")
+    (?:passes|(?:^|(?<=[-\d] )|(?<=so it ))goes|handed) to""")
 _AMOUNT = r"an?|one|two|three|four|six|\d"
 # Captures the length of a delay, apart from any "more".
 EXTENSION = (

@@ -337,7 +337,7 @@ PROCEDURAL = _any("""(?:approved|adopted) the (?:[a-z']+ )?(?:minutes|agenda),
     (?:last|previous) (?:meeting|time|month|year), to (?:reconvene|meet again), to
     (?:further )?(?:discuss|revisit|explore|consider|think|investigate|look|follow up),
     to continue (?:the |this )?discuss[a-z]+,
-    to (?:drop|cancel|close) th(?:is|e) (?:action|task)(?! [a-z])""")
+    to (?:drop|cancel|close) th(?:is|e) (?:action|task)(?! (?!to |on )[a-z])""")
 OPINION = _any(r"""importan(?:t|ce), value, needs?, (?:good|best)(?! practice), better,
     useful, difficult, challeng[a-z]+, might, could, seems?, was, were, interesting,
     (?<!\d )(?<!in )(?<!of )(?<!by )(?<!the )may(?= [a-z]), valuable, beneficial,

@@ -19,7 +19,7 @@ _FULL_NAME = r"[A-ZÀ-Ž][\w'-]*(?: (?:[a-z]{2,3} )?(?<! and )[A-ZÀ-Ž][\w'-]*)
 _NAMES = rf"{_FULL_NAME}(?:(?:,| and) {_FULL_NAME}){{,9}}"
 _FORMS = (
     # As in "Piet and Jo were ill".
-    re.compile(rf"(?<=[.;] )({_NAMES}) (?:were|are) {_REASONS}"),
+    re.compile(rf"(?<=[.;] )({_NAMES})(?: were| are)? {_REASONS}"),
     # As in "but not Piet" or "Sick: Piet".
     re.compile(
         r"\b(?:(?:but )?not|except(?: for)?|apart from|without"

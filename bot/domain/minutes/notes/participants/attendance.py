@@ -64,6 +64,7 @@ _VERB = (
 _EARLIER_CLAUSE = re.compile(rf"^.*(?:{_VERB})(?![^()]*\)).*?{_NEXT_CLAUSE}")
 _NAMES_THEN_ABSENT = rf"(?:.+; )?(.+?) {_WERE_ABSENT}\.?"
 _AFTER_MEETING = r".{0,80} (?:meeting|call)(?: today| yesterday| on [\w ]{3,20})? \("
+_SMALL_GROUP = r".{0,120}(?:(?:,|was|were) (?:only|just) |(?:group|round) today \()"
 _SENTENCES = (
     (NotesSection.PRESENT, rf"(?:.{{0,80}}[,;] )?{vocabulary.PRESENT_WERE}:? (.+)"),
     (
@@ -80,7 +81,7 @@ _SENTENCES = (
             rf"(?:{_THEN_ABSENT})?\.?"
         ),
     ),
-    (NotesSection.PRESENT, r".{0,120}(?:,|was|were) (?:only|just) (.+,.+ and me)\.?"),
+    (NotesSection.PRESENT, rf"{_SMALL_GROUP}(.+,.+ and me)\)?\.?"),
     (NotesSection.PRESENT, r".{0,120}? with (.+) (?:present|in attendance)\.?"),
     (NotesSection.PRESENT, rf"{_AFTER_MEETING}((?:[^,;()]+, ){{2,}}[^;()]+).*"),
     (NotesSection.ABSENT, rf"{_AFTER_MEETING}[^;()]+; ([^;()]+?) {_WERE_ABSENT}\).*"),
