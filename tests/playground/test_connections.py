@@ -56,6 +56,7 @@ def test_bot_reconnects_after_refresh_request(slack, app, connect, chair):
     assert chair.command("/practice").ok
 
 
+@pytest.mark.extended
 def test_unresponsive_connection_stays_open_but_times_out(slack, app, connect, chair):
     slack.courier.timeout = 0.05
     app.command("/practice")(lambda ack: ack())

@@ -30,6 +30,7 @@ def test_import_contracts_hold():
     assert run.returncode == 0, run.stdout
 
 
+@pytest.mark.extended
 def test_functions_are_short():
     too_long = [
         f"{path.relative_to(ROOT)}:{node.name}"

@@ -267,7 +267,6 @@ def test_guest_replies_views_and_deletes_own_data(group):
     assert not re.search(f"Pharmac|Harbour|{ADDRESS}", str(dump(group.deps.db)))
 
 
-@pytest.mark.essential
 @pytest.mark.parametrize("is_own", [True, False])
 def test_subscription_is_managed_in_slack(group, slack, is_own):
     chair = slack.person("UCHAIR")

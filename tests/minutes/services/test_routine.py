@@ -41,7 +41,6 @@ def filled_in(group, status="Open", comment=""):
     return write(write(text, "A-1", 4, status), "A-1", 5, comment)
 
 
-@pytest.mark.essential
 def test_members_tasks_and_agreements_are_ticked(group):
     cases = {
         "Piet to write the introduction by 31 Aug": ["Write the introduction"],

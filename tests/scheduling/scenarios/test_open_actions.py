@@ -94,7 +94,6 @@ def group(slack, convenor):
     assert slack.complaints == []
 
 
-@pytest.mark.essential
 def test_due_dates_follow_a_meeting_in_one_press_and_back(group):
     group.add("Send figures", "Book a room")
     group.add("Print flyers", due_on=FRIDAY)

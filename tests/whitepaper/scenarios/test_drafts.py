@@ -190,6 +190,7 @@ def test_draft_says_that_it_ignores_a_version(slack, convenor):
     slack.wait_until(lambda: messages_with(chair, CHANNEL, "ignored the version"))
 
 
+@pytest.mark.extended
 def test_empty_paper_is_not_posted_until_its_practice_is_accepted(slack, convenor):
     chair = slack.person("UCHAIR")
     share_practice(slack, slack.person("UMEMBER"), channel=CHANNEL)
