@@ -48,8 +48,8 @@ def sender_of(text: str) -> str:
 
 
 def names_first(text: str, cluster: Cluster) -> bool:
-    """Whether one of the first lines of a text begins with a cluster's name."""
-    line = rf"(?m)^\W*{re.escape(cluster.name)}(?!\w)"
+    """Whether one of the first lines of a text gives a cluster as its source."""
+    line = rf"(?m)(?:^\W*|^[^.\n]{{1,30}} (?:by|from) ){re.escape(cluster.name)}(?!\w)"
     return bool(re.search(line, text[:_MAX_HEADER]))
 
 

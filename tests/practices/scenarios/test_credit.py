@@ -46,7 +46,10 @@ def test_pasted_email_is_credited_to_its_senders_cluster(slack, convenor, chair)
     assert load_practice(convenor).cluster_id == cluster_id(convenor, "PT")
 
 
-@pytest.mark.parametrize(("line", "country"), [("{}, Porto", "PT"), ("Like {}", "EE")])
+@pytest.mark.parametrize(
+    ("line", "country"),
+    [("{}, Porto", "PT"), ("A case study by {}", "PT"), ("Like {}", "EE")],
+)
 def test_cluster_at_the_top_is_preselected(slack, convenor, chair, line, country):
     name = stored.column(convenor.deps.db, "organisation.name")[-1]
     open_short_form(slack, chair, channel=CHANNEL, text=f"{line.format(name)}\n{TEXT}")
