@@ -17,10 +17,12 @@ _NOTES = "\n## Notes\n\n"
 _TITLE_WORDS = "notes minutes meeting call recap agenda monthly of for the from on"
 _ROLL = rf"\W*(?:{vocabulary.PRESENT}|{vocabulary.ABSENT})\W*:\W*\w.*"
 _GREETING = re.compile(
-    r"(?:hi|hello|dear)(?: all| everyone| colleagues| members| [a-z]+(?=,))?[,!]? *"
+    r"(?:hi|hello|dear|hoi|hallo|hej)"
+    r"(?: all| everyone| colleagues| members| [a-z]+(?=,))?[,!]? *"
 )
 _SIGNATURE = (
-    rf"\n{vocabulary.SIGN_OFF},?(?: *\n(?P<name>[a-z]+(?:[ -][a-z]+)?))? *"
+    rf"\n{vocabulary.SIGN_OFF}(?:,? ?(?:/|&#124;) ?{vocabulary.SIGN_OFF})*"
+    r",?(?: *\n(?P<name>[a-z]+(?:[ -][a-z]+)?))? *"
     r"(?P<details>(?:\n++(?!#).++){,15}?) *(?=\n*$|\n+###? )"
 )
 # Unlike a job title or an address, these may say something.
@@ -28,6 +30,7 @@ _STATEMENT = re.compile(r"[a-z]{3}[.?!] *$|[AD]-\d|(?: [a-z]+){3}")
 _POSTSCRIPT = re.compile(r"(?m)^(?=\W*P\.?S\b)")
 _DISCLAIMER = re.compile(
     r"(?i)intended recipient|before printing|e-?mail\b.{,40} confidential"
+    r"|^disclaimer"
 )
 # What only made sense in the agenda from which the notes were copied.
 _FROM_AGENDA = re.compile(

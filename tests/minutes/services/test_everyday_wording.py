@@ -433,6 +433,7 @@ def test_same_date_is_that_of_the_task_before(group):
 def test_attendance_in_an_emails_own_words(group):
     cases = {
         "A short one today, only Piet, Jo and me.": ("pt",),
+        "Anna, Jo and I were there, and Piet joined ten minutes late.": ("ee", "pt"),
         "Small group today (Piet, Jo and me).": ("pt",),
         "there: Anna, Jo. Piet and Marta on holiday": ("ee",),
         "Piet sent apologies, everyone else was there.": ("ee",),
@@ -441,6 +442,14 @@ def test_attendance_in_an_emails_own_words(group):
     }
     for text, clusters in cases.items():
         assert {*draft_of(group, text).attendance.present} == {*clusters}, text
+
+
+def test_exception_who_sent_apologies_is_excused(group):
+    text = "Everybody attended except Piet, who sent his apologies."
+
+    attendance = draft_of(group, text).attendance
+
+    assert (attendance.present, attendance.apologies) == (("ee",), ("pt",))
 
 
 def test_formal_undertaking_is_ticked(group):

@@ -70,6 +70,15 @@ def test_header_without_a_sender_and_a_signature_below_dashes_are_left_out(group
     assert "## Notes\n\nIt rained.\n\nWe meet in the annex.\n\n## " in text
 
 
+def test_signature_below_a_sign_off_in_two_languages_is_not_printed(group):
+    end = "Met vriendelijke groet / Kind regards,\nEva\nM +31 6 0000 3333"
+    end += "\nDISCLAIMER: Dit bericht is vertrouwelijk."
+
+    text = printed(group, f"Hoi Zora,\n\nIt rained.\n\n{end}")
+
+    assert "## Notes\n\nIt rained.\n\n## " in text
+
+
 def test_sentence_that_resembles_a_notice_is_printed(group):
     lines = (
         "Hello world",

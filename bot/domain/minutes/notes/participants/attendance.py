@@ -47,7 +47,8 @@ _REASON = (
 )
 _WERE_ABSENT = vocabulary.WERE_ABSENT + _REASON
 _HOW_OR_WHEN = (
-    r"(?: (?:today|this (?:morning|afternoon|time)|online|remotely|in person|too|late"
+    r"(?: (?:today|this (?:morning|afternoon|time)|online|remotely|in person|too"
+    r"|(?:\w+ minutes |a bit )?late"
     r"|as well|with (?:me|us)|(?:via|by|on) (?:phone|teams|zoom|video)"
     r"|(?<=ed in )from \w+)){,2}"
 )
@@ -88,6 +89,7 @@ _SENTENCES = (
     (NotesSection.PRESENT, r"(.+?),? (?:(?:was )?in|took) the chair\.?"),
     (NotesSection.PRESENT, r"(.+?) joined (?:the meeting )?(?:at|for) item \d+\.?"),
     (NotesSection.ABSENT, rf"{vocabulary.ABSENT_WERE}:? (.+)"),
+    (NotesSection.ABSENT, rf".+ except (?:for )?(.+), who {_WERE_ABSENT}\.?"),
     (NotesSection.ABSENT, _NAMES_THEN_ABSENT),
 )
 Attendees = tuple[Attendee, ...]
