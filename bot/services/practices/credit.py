@@ -5,13 +5,19 @@ from bot.domain.common.permissions import Permission
 from bot.domain.practices import Practice
 from bot.domain.practices.drafts import CreditChoice, names_first, sender_of
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query
-from bot.services.practices.queries import lock_editable, own_by_nonce, require_own
+from bot.services.practices.queries import (
+    lock_editable,
+    own_by_nonce,
+    require_own,
+    require_visible,
+)
 from storage.practices import records as practice_rows
 
 
 @query(Permission.SUBMIT_PRACTICE)
 def credit_choice(work: UserUnitOfWork, *, practice: Practice) -> CreditChoice | None:
     """Return the choice for an editor's own practice, if there are other clusters."""
+    require_visible(work.caller, practice)
     is_own = practice.author_id == work.caller.person.id
     if not (is_own and work.may(Permission.ACCEPT_PRACTICE)):
         return None
