@@ -153,11 +153,6 @@ def revise_accepted(
     return replace(revised, accepted_revision=revised.revision)
 
 
-def set_cluster(session: Session, practice: Practice, cluster_id: int) -> None:
-    """Change the cluster that a practice is credited to."""
-    update_rows(session, PracticeRow, {"cluster_id": cluster_id}, id=practice.id)
-
-
 def restrict_to_group(session: Session, practice: Practice) -> None:
     """Make a practice's accepted revision visible to members only."""
     where = {"practice_id": practice.id, "revision": practice.accepted_revision}

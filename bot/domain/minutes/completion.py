@@ -32,9 +32,7 @@ _QUALIFIES_DROP = any_of(rf"""{vocabulary.RESERVATION}, {vocabulary.HEDGE},
     {signals.CHANGE}, unless, until, otherwise, whether, [cw]ould, should, may,
     will(?! not go| not be pursued), ahead (?:in|on|as|this|before), for now,
     this (?:month|time), {_NOT_DROPPED}""")
-_DROPS_ACTION = (
-    r"(?:we|(?:agreed|decided) to) (?:drop|cancel) th(?:is|e) (?:action|task)"
-)
+_DROPS_ACTION = f"(?:we|(?:agreed|decided) to) (?:drop|cancel) {vocabulary.THIS_ACTION}"
 # Words for only a part or a stage of some work.
 _PARTS = "draft outline part section chapter structure plan idea"
 _DIGITS = re.compile(r"\b\d\b")

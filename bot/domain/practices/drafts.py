@@ -47,7 +47,7 @@ def sender_of(text: str) -> str:
     return sender[1].strip(' "*') if sender else ""
 
 
-def names_first(text: str, cluster: Cluster) -> bool:
+def names_as_source(text: str, cluster: Cluster) -> bool:
     """Whether one of the first lines of a text gives a cluster as its source."""
     line = rf"(?m)(?:^\W*|^[^.\n]{{1,30}} (?:by|from) ){re.escape(cluster.name)}(?!\w)"
     return bool(re.search(line, text[:_MAX_HEADER]))

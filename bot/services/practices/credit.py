@@ -3,7 +3,7 @@
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.permissions import Permission
 from bot.domain.practices import Practice
-from bot.domain.practices.drafts import CreditChoice, names_first, sender_of
+from bot.domain.practices.drafts import CreditChoice, names_as_source, sender_of
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query
 from bot.services.practices.queries import (
     lock_editable,
@@ -11,7 +11,7 @@ from bot.services.practices.queries import (
     require_own,
     require_visible,
 )
-from storage.practices import records as practice_rows
+from storage.group import clusters as cluster_rows
 
 
 @query(Permission.SUBMIT_PRACTICE)
@@ -39,7 +39,7 @@ def credit_to(
         return
     if all(cluster.id != cluster_id for cluster in work.active_clusters()):
         raise InvalidInputError({"credit": "This cluster is no longer in the group."})
-    practice_rows.set_cluster(work.session, practice, cluster_id)
+    cluster_rows.assign_cluster(work.session, cluster_id, id=practice.id)
     work.audit("credited", "practice", practice.id)
 
 
@@ -58,5 +58,9 @@ def source_cluster(work: UserUnitOfWork, text: str) -> int | None:
         for each in members
         if each.person.display_name == sender
     }
-    found = senders or {c.id for c in work.active_clusters() if names_first(text, c)}
-    return (found.pop() if len(found) == 1 else None) or own
+    found = senders or {
+        each.id for each in work.active_clusters() if names_as_source(text, each)
+    }
+    if len(found) != 1:
+        return own
+    return found.pop() or own

@@ -208,6 +208,7 @@ _GUIDE = "Write the guide for hospitals"
         (_GUIDE, "Guide: not going ahead, too much work", "DROPPED"),
         (_GUIDE, "The guide will not be pursued.", "DROPPED"),
         (_GUIDE, "We gave up the guide.", "DROPPED"),
+        ("Set up a task force", "We cancel the task force dinner.", "PROBABLY_DROPPED"),
         (_GUIDE, "The guide will not go ahead in March.", "PROBABLY_DROPPED"),
         (_GUIDE, "The guide is dropped for now.", "PROBABLY_DROPPED"),
         (_GUIDE, "Anna showed the guide, so that's off the list.", "DONE"),

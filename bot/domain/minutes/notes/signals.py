@@ -34,7 +34,7 @@ CALLED_OFF = any_of(rf"""{vocabulary.CANCELLED}, scrapp?(?:ed)?, shelved, called
     we (?:will not|won.t|do not|don.t) (?:do|buy),
     not (?:\w+ ){{0,2}}pursu\w+,
     we (?:\w+ ){{0,3}}(?:drop|cancel|stop|strike|skip|abandon|forget),
-    (?:drop|cancel) (?:(?:it|this)(?=\W*$|[,])|th(?:is|e) (?:action|task)),
+    (?:drop|cancel) (?:(?:it|this)(?=\W*$|[,])|{vocabulary.THIS_ACTION}),
     we let (?:\w+ )?(?:go|fall), falls? away, (?:give|gave|given|giving) (?:\w+ )?up,
     no (?:need|point|sense), (?:not|\w+n.t) (?:\w+ ){{1,4}}any ?(?:more|further),
     not \w+ed further, will not be done,

@@ -333,11 +333,13 @@ LEFT_OPEN = _any("""(?:left|remains?|still) (?:open|unresolved|undecided),
     we (?:still )?(?:could|did|have|can) ?n.?t (?:yet )?(?:agree|decide)d?,
     we (?:still )?(?:will|must|(?:have|need) to) (?:agree|decide)""")
 # Agreeing on these is not a decision for the group's register.
-PROCEDURAL = _any("""(?:approved|adopted) the (?:[a-z']+ )?(?:minutes|agenda),
+# Unlike "the action plan" or "the task force".
+THIS_ACTION = "th(?:is|e) (?:action|task)(?! (?!to |on )[a-z])"
+PROCEDURAL = _any(f"""(?:approved|adopted) the (?:[a-z']+ )?(?:minutes|agenda),
     (?:last|previous) (?:meeting|time|month|year), to (?:reconvene|meet again), to
     (?:further )?(?:discuss|revisit|explore|consider|think|investigate|look|follow up),
     to continue (?:the |this )?discuss[a-z]+,
-    to (?:drop|cancel|close) th(?:is|e) (?:action|task)(?! (?!to |on )[a-z])""")
+    to (?:drop|cancel|close) {THIS_ACTION}""")
 OPINION = _any(r"""importan(?:t|ce), value, needs?, (?:good|best)(?! practice), better,
     useful, difficult, challeng[a-z]+, might, could, seems?, was, were, interesting,
     (?<!\d )(?<!in )(?<!of )(?<!by )(?<!the )may(?= [a-z]), valuable, beneficial,

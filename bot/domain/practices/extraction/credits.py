@@ -149,6 +149,7 @@ def _is_sign_off(words: str) -> bool:
 
 
 def is_signature(line: str) -> bool:
+    """Whether a line is like "Best, Ada"."""
     words, comma, name = line.partition(",")
     return name.istitle() and _is_sign_off(words + comma)
 

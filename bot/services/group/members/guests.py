@@ -35,7 +35,8 @@ from storage.group import members as member_rows
 
 _MESSAGE_LIFETIME = timedelta(days=14)
 _ALREADY_GUEST = (
-    "This person is already a guest. You can edit their invitation in /sig members."
+    "This person is already a guest. To edit their invitation, type "
+    "/sig members show and their @name."
 )
 _STALE = (
     "Someone else has just changed this invitation. Please close this form and open "
