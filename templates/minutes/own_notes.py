@@ -5,33 +5,17 @@ import re
 from collections.abc import Collection, Iterator
 
 from bot.domain.common.folding import fold_aligned
-from bot.domain.common.personal_data.contact_details import contact_details
 from bot.domain.meetings import Meeting
 from bot.domain.minutes.edits import attendance_of
-from bot.domain.minutes.notes import mail, vocabulary
+from bot.domain.minutes.notes import vocabulary
 from bot.domain.scheduling.agendas import OTHER_BUSINESS
 from templates.common.text import HARD_BREAK
+from templates.minutes import email_parts
 from templates.minutes.markdown import editable
 
 _NOTES = "\n## Notes\n\n"
 _TITLE_WORDS = "notes minutes meeting call recap agenda monthly of for the from on"
 _ROLL = rf"\W*(?:{vocabulary.PRESENT}|{vocabulary.ABSENT})\W*:\W*\w.*"
-_GREETING = re.compile(
-    r"(?:hi|hello|dear|hoi|hallo|hej)"
-    r"(?: all| everyone| colleagues| members| [a-z]+(?=,))?[,!]? *"
-)
-_SIGNATURE = (
-    rf"\n{vocabulary.SIGN_OFF}(?:,? ?(?:/|&#124;) ?{vocabulary.SIGN_OFF})*"
-    r",?(?: *\n(?P<name>[a-z]+(?:[ -][a-z]+)?))? *"
-    r"(?P<details>(?:\n++(?!#).++){,15}?) *(?=\n*$|\n+###? )"
-)
-# Unlike a job title or an address, these may say something.
-_STATEMENT = re.compile(r"[a-z]{3}[.?!] *$|[AD]-\d|(?: [a-z]+){3}")
-_POSTSCRIPT = re.compile(r"(?m)^(?=\W*P\.?S\b)")
-_DISCLAIMER = re.compile(
-    r"(?i)intended recipient|before printing|e-?mail\b.{,40} confidential"
-    r"|^disclaimer"
-)
 # What only made sense in the agenda from which the notes were copied.
 _FROM_AGENDA = re.compile(
     r"(?m)^(?:.{,40}\d:\d\d.{,40}\n)?\d+ of \d+ minutes allocated\..*\n"
@@ -41,13 +25,7 @@ _FROM_AGENDA = re.compile(
     r"| — [A-Z][a-z ]+, (?:[^,\n]+, )?\d+ min(?= *$)"
     r"|(?::arrows(?:_|&#95;)counterclockwise:|\U0001f504) (?=\W*carried over)"
 )
-_EARLIER_MAIL = f"\n### {mail.EARLIER_MESSAGE}\n"
-# Mail programs put two dashes above a signature.
-_BELOW_DASHES = re.compile(r"\n&#45;- *((?:\n.+){1,4})(?=\s*$|\n+## )")
 _HEADING_AND_LINE = re.compile(r"\n## (.+)\n\n(.+)")
-_RECORD = re.compile(r"\([AD]-\d")
-_SUBJECT = re.compile(r"(?i)^(?:(?:subject|date|sent|to): .*\n+)+(?=dear |hi |hello )")
-_COURTESY = re.compile(r"^(?:thanks?|many|here|please|below|as?|the|we|short)(?= )")
 _NUMBERED = re.compile(r"\d{1,2}[.)] ")
 # A recap that has lost its bullets: "Grid Fees: They rose."
 _LABELLED = re.compile(r"[A-Z][\w -]{2,50}: [A-Z].*\.")
@@ -64,16 +42,16 @@ def with_layout(text: str, meeting: Meeting) -> str:
     head, separator, notes = text.partition(_NOTES)
     attendance = attendance_of(head + separator)
     known = _title_words(head, meeting)
-    notes = _without_quoted_mail(notes)
-    notes = _BELOW_DASHES.sub(lambda block: _statements_in(block[1]), notes)
-    text = _SUBJECT.sub("", _FROM_AGENDA.sub("", notes))
-    lines = _without_signature(text).split("\n")
+    notes = email_parts.without_frame(_FROM_AGENDA.sub("", notes))
+    lines = notes.split("\n")
     roll = []
     while lines:
         line = fold_aligned(html.unescape(lines[0]))
         if attendance and vocabulary.pattern(_ROLL).fullmatch(line):
             roll.append(lines[0].strip())
-        elif lines[0] and not (_is_title(line, known) or _GREETING.fullmatch(line)):
+        elif lines[0] and not (
+            _is_title(line, known) or email_parts.is_courtesy(lines[0])
+        ):
             break
         del lines[0]
     if roll:
@@ -84,8 +62,7 @@ def with_layout(text: str, meeting: Meeting) -> str:
         agenda = {item.title.casefold() for item in meeting.agenda}
         lines = [*_with_headings(lines, agenda | OTHER_BUSINESS)]
     notes = re.sub(r" *\n{2,}", "\n\n", "\n".join(lines)).strip()
-    # After "Dear all,", some people go on in lower case.
-    notes = _COURTESY.sub(lambda word: word[0].capitalize(), notes)
+    notes = email_parts.capitalised(notes)
     return head + separator + notes if notes else head
 
 
@@ -103,35 +80,6 @@ def _without_own_title(text: str, meeting: Meeting) -> str:
             laid_out = with_layout(head + _NOTES + notes, meeting)
             return laid_out.replace(f"{_NOTES}## ", "\n## ")
     return text
-
-
-def _without_quoted_mail(notes: str) -> str:
-    """Remove the shorter messages that a reply with all of the outcomes quotes."""
-    own, _, rest = notes.partition(_EARLIER_MAIL)
-    quoted, separator, after = rest.partition("\n## ")
-    is_context = _RECORD.search(own) and not _RECORD.search(quoted)
-    return own + separator + after if is_context and len(quoted) < len(own) else notes
-
-
-def _without_signature(notes: str) -> str:
-    """Remove "Kind regards", a name and contact details from the end of notes."""
-    end = vocabulary.pattern(_SIGNATURE).search(fold_aligned(notes))
-    if end is None:
-        return notes
-    name = notes[end.start("name") : end.end("name")]
-    details = notes[end.start("details") : end.end("details")]
-    has_other_text = details and not contact_details(html.unescape(details))
-    if (name and not name.istitle()) or has_other_text:
-        return notes
-    return notes[: end.start()] + _statements_in(details) + notes[end.end() :]
-
-
-def _statements_in(signature: str) -> str:
-    """Return what the lines below a name say besides how to reach the sender."""
-    details, *postscripts = _POSTSCRIPT.split(signature)
-    lines = (line for line in details.split("\n") if _STATEMENT.search(line))
-    kept = [line for line in lines if not _DISCLAIMER.search(line)]
-    return "".join(f"\n\n{text}" for text in (*kept, *postscripts))
 
 
 def _is_title(line: str, known: set[str]) -> bool:

@@ -79,6 +79,47 @@ def test_signature_below_a_sign_off_in_two_languages_is_not_printed(group):
     assert "## Notes\n\nIt rained.\n\n## " in text
 
 
+@pytest.mark.parametrize(
+    ("opening", "ending"),
+    [
+        (
+            "Sorry for the delay! Here are my notes from Friday.",
+            "Happy holidays!\nZora",
+        ),
+        (
+            "thanks for a good meeting.",
+            "Let me know if I missed anything.\n\nBest\nZora",
+        ),
+        ("Please find the minutes below.", "See you in March,\nZora"),
+    ],
+)
+def test_covering_remarks_are_not_printed(group, opening, ending):
+    notes = f"Dear all,\n\n{opening}\n\nPresent: Anna\n\nIt rained.\n\n{ending}"
+
+    text = printed(group, notes)
+
+    assert "### By name\n\nPresent: Anna" in text
+    assert "## Notes\n\nIt rained.\n\n## " in text
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "Thanks to Jo for the slides.",
+        "See you on 12 March.",
+        "Apologies for the next meeting.",
+        "Have a short call next week.",
+        "The next meeting is in March.",
+        "Sorry for the delay! The fair is off.",
+        "Please let me know by Friday if you are coming.",
+        "Let me know if you are coming in March.",
+        "Zora",
+    ],
+)
+def test_polite_line_with_a_fact_stays(group, line):
+    assert printed(group, f"{line}\n\nIt rained.\n\n{line}").count(line) == 2
+
+
 def test_sentence_that_resembles_a_notice_is_printed(group):
     lines = (
         "Hello world",
@@ -115,10 +156,10 @@ def test_contact_details_in_a_signature_are_not_printed(group):
     signature += "\nThis e-mail is confidential. If it isn't for you, please delete it."
     text = printed(
         group,
-        f"Subject: Notes\n\nDear all,\n\nthanks for coming.\n\nRegards,\n{signature}",
+        f"Subject: Notes\n\nDear all,\n\nthanks to the host.\n\nRegards,\n{signature}",
     )
 
-    assert text.split("## Notes\n\n")[1].startswith("Thanks for coming.\n\n## ")
+    assert text.split("## Notes\n\n")[1].startswith("Thanks to the host.\n\n## ")
 
 
 @pytest.mark.parametrize(
