@@ -74,7 +74,7 @@ class FileUploader:
             file = uploaded_files.FILES.first(
                 session, sig_id=message.sig_id, id=message.object_id
             )
-        if file is None:
+        if file is None or file.state is UploadState.REPLACED:
             return None
         if file.kind is UploadKind.DRAFT:
             _clear_post(workspace.client, file)

@@ -15,8 +15,8 @@ from bot.domain.recommendations import RecommendationStatus
 from bot.domain.recommendations.log_entries import AdoptionEntry
 from bot.domain.recommendations.rounds import ChairDecision, RecommendationRecord
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork
+from bot.services.minutes import circulation, statements
 from bot.services.minutes import commands as minutes_commands
-from bot.services.minutes import statements
 from bot.services.minutes.notes import records
 from bot.services.recommendations import rounds
 from storage import recommendations as recommendation_rows
@@ -278,6 +278,7 @@ def _attribute(work: UnitOfWork, approval: Approval, meeting: Meeting) -> None:
     if approval.is_minutes:
         meeting_id = meeting_rows.meeting_ids(*scope)[approval.number]
         minutes_rows.move_approval(work.session, meeting_id, meeting.id, day)
+        circulation.update_pdf(work, meeting_id)
         return
     record = recommendation_rows.lock(*scope, approval.number)
     recommendation_rows.update(work.session, replace(record, reason=_reason(meeting)))

@@ -10,9 +10,11 @@ from bot.domain.group.models import Person
 from bot.domain.meetings import Meeting
 from bot.domain.minutes import MinutesSource
 from bot.domain.minutes.keys import CirculatedKey
+from bot.services.group import file_removals
 from bot.services.group.unit_of_work import UnitOfWork, message_loader
 from storage.common import outbox, uploaded_files
 from storage.group import members as member_rows
+from storage.minutes import records as minutes_rows
 
 _PDF = "pdf"
 _TO_MEMBER = "to{}"
@@ -31,6 +33,18 @@ def post(work: UnitOfWork, meeting: Meeting, revision: int) -> None:
     for person in members:
         own = _key(meeting, revision, _TO_MEMBER.format(person.id))
         work.notify_user(person, MessageKind.MINUTES_EMAIL, meeting.id, key=own)
+
+
+def update_pdf(work: UnitOfWork, meeting_id: int) -> None:
+    """Replace the posted PDF of approved minutes, since it states their approval."""
+    approval = minutes_rows.approval(work.session, meeting_id)
+    if approval is None:
+        return
+    key = str(CirculatedKey(meeting_id=meeting_id, revision=approval.revision))
+    # Without its post in the outbox, there would be no thread for the new file.
+    if outbox.by_key(work.session, key):
+        for file in uploaded_files.shared(work.session, work.sig.id, post_key=key):
+            file_removals.enqueue_update(work, file)
 
 
 def send_to_guests(
@@ -110,7 +124,7 @@ def load_file_id(work: UnitOfWork, message: OutboxMessage) -> str | None:
     upload = outbox.by_key(work.session, message.thread_key or "")
     if upload is None:
         return None
-    # An erasure may have replaced the first file.
+    # An approval or an erasure may have replaced the first file.
     files = uploaded_files.shared(work.session, work.sig.id, post_key=upload.thread_key)
     return files[-1].file_id if files else upload.ts
 

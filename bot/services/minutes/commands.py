@@ -222,6 +222,7 @@ def record_approval(
         in_meeting_id=at.id if at else None,
         person_id=work.caller.person.id,
     )
+    circulation.update_pdf(work, meeting.id)
     after_change(work, meeting, _APPROVED)
     return _after_status_change(work, number)
 
@@ -229,6 +230,7 @@ def record_approval(
 def remove_approval(work: UserUnitOfWork, number: int) -> None:
     """Make approved minutes await approval again."""
     meeting = lock_meeting(work, number)
+    circulation.update_pdf(work, meeting.id)
     minutes_rows.delete_approval(work.session, meeting.id)
     minutes_rows.set_status(work.session, meeting.id, MinutesStatus.CIRCULATED)
     after_change(work, meeting, _UNAPPROVED)

@@ -119,6 +119,8 @@ def fail_removal(
         outbox.finish(
             session, message, state=state, worker=worker, reason=reason, now=now
         )
+        if file_removals.is_update(message):
+            return
         for file in uploaded_files.FILES.all(
             session, sig_id=message.sig_id, id=message.object_id
         ):

@@ -5,7 +5,6 @@ from datetime import timedelta
 import pytest
 import sqlalchemy as sa
 
-from bot.documents import read_text
 from bot.services.group import members
 from bot.services.group.unit_of_work import UnitOfWork
 from bot.services.minutes import circulation
@@ -22,6 +21,15 @@ from support.meetings.notes_group import (
     block_of,
     messages_with,
     text_of,
+)
+from support.meetings.posted_files import (
+    let_retries_run,
+    post_minutes,
+    posted_pdf,
+    reports,
+    thread_of,
+    uploads,
+    words_of,
 )
 
 NOTES = """Present: Tamm, Anna <at17@example.org>; Piet Sousa
@@ -84,43 +92,6 @@ def erase_anna(group):
     person = {"person_id": anna.person.id, "names": ["Anna Tamm"]}
     privacy.erase(group.db, group.clock, anna, **person)
     let_retries_run(group)
-
-
-def let_retries_run(group):
-    for _ in range(6):
-        group.clock.advance(minutes=2)
-        group.convenor.tick()
-    tick(group.convenor)
-
-
-def uploads(slack, start="minutes-"):
-    files = list(slack.workspace.files.values())
-    return [file for file in files if file.name.startswith(start) and file.channels]
-
-
-def post_minutes(group, notes):
-    group.save(group.paste(notes))
-    group.slack.wait_until(lambda: uploads(group.slack, "minutes-m-1"))
-    tick(group.convenor)
-    return posted_pdf(group)
-
-
-def posted_pdf(group):
-    (file,) = uploads(group.slack, "minutes-m-1")
-    return file
-
-
-def words_of(file):
-    return read_text(file.name, file.data)
-
-
-def thread_of(file):
-    (shares,) = file.shares.values()
-    return shares[CHANNEL][0]["thread_ts"]
-
-
-def reports(group):
-    return [m.text for m in messages_with(group.chair, "I've checked the files")]
 
 
 def open_minutes(group, person):
