@@ -10,6 +10,7 @@ from bot import sandbox
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.files.content import is_description
 from bot.domain.common.permissions import Permission
+from bot.domain.common.places import country_names
 from bot.domain.common.references import RecordKind, is_reference
 from bot.domain.practices import (
     Practice,
@@ -308,19 +309,23 @@ def _save_edit(request: Request) -> Post | View:
         raise InvalidInputError(by_input(error.fields)) from None
 
 
-def _save_credit(request: Request) -> None:
-    if chosen := request.text(short_form.CREDIT):
-        state = form.read_state(request.view)
-        request.save(
-            practices.credit_to,
-            cluster_id=read_number(chosen),
-            practice_id=state.practice_id,
-            nonce=state.nonce,
-        )
+def _save_credit(request: Request) -> str | None:
+    """Save the chosen cluster; return the country of the one that it replaces."""
+    chosen = request.text(short_form.CREDIT)
+    if not chosen:
+        return None
+    state = form.read_state(request.view)
+    return request.save(
+        practices.credit_to,
+        cluster_id=read_number(chosen),
+        practice_id=state.practice_id,
+        nonce=state.nonce,
+    )
 
 
 def _submit(request: Request) -> Post | AnyView:
-    _save_credit(request)
+    if _save_credit(request) in country_names.find_codes(request.text("where")):
+        return expandable.with_notes(request.view, short_form.CHECK_PLACE)
     if form.read_state(request.view).is_edit:
         return _save_edit(request)
     outcome = _share_or_ask(request)

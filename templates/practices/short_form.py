@@ -51,6 +51,10 @@ from templates.practices.form import (
 MORE = "practice_more_questions"
 CONSENT = "practice_consent"
 CREDIT = "credit"
+CHECK_PLACE = {
+    "where": "The cluster that you've chosen is in another country. Please change "
+    "the place if it's wrong, then submit the form again."
+}
 NEWCOMER_VALUE = "practice_first_value"
 _NAMES_STAY = "Any names elsewhere in the text are still there."
 AUTHOR_LEFT_OUT = f"I left out the lines quoted in my message. {_NAMES_STAY}"

@@ -31,6 +31,7 @@ from bot.domain.practices.validation import LIMITS, MAX_LINKS, is_web_link, with
 _EMPTY = PracticeContent()
 _SENDER = re.compile(r"(?im)^\W{0,3}from:([^<&(\[\n]+)")
 _MAX_HEADER = 500
+_MAX_SIGNATURE = 200
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -48,9 +49,12 @@ def sender_of(text: str) -> str:
 
 
 def names_as_source(text: str, cluster: Cluster) -> bool:
-    """Whether one of the first lines of a text gives a cluster as its source."""
-    line = rf"(?m)(?:^\W*|^[^.\n]{{1,30}} (?:by|from) ){re.escape(cluster.name)}(?!\w)"
-    return bool(re.search(line, text[:_MAX_HEADER]))
+    """Whether a text's first lines or its signature give a cluster as its source."""
+    name = re.escape(cluster.name)
+    line = rf"(?m)(?:^\W*|^[^.\n]{{1,30}} (?:by|from) ){name}(?!\w)"
+    signature = rf"(?m)(?:^|\| ){name}(?: \|| *$)"
+    is_at_top = re.search(line, text[:_MAX_HEADER])
+    return bool(is_at_top or re.search(signature, text[-_MAX_SIGNATURE:]))
 
 
 def cluster_defaults(cluster: Cluster | None) -> PracticeContent:

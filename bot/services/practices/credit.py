@@ -30,23 +30,30 @@ def credit_choice(work: UserUnitOfWork, *, practice: Practice) -> CreditChoice |
 @command(Permission.ACCEPT_PRACTICE)
 def credit_to(
     work: UserUnitOfWork, *, cluster_id: int, practice_id: int | None, nonce: str = ""
-) -> None:
-    """Credit the caller's practice, or else their draft, to a cluster. Idempotent."""
+) -> str | None:
+    """Credit the caller's practice, or else their draft, to a cluster. Idempotent.
+
+    Return the country of the cluster that it had before, if that is another one.
+    """
     draft = None if practice_id else own_by_nonce(work, nonce)
     practice = lock_editable(work, draft.id if draft else practice_id or 0)
     require_own(work.caller, practice)
     if practice.cluster_id == cluster_id:
-        return
-    if all(cluster.id != cluster_id for cluster in work.active_clusters()):
+        return None
+    countries = {each.id: each.country for each in work.active_clusters()}
+    if cluster_id not in countries:
         raise InvalidInputError({"credit": "This cluster is no longer in the group."})
     cluster_rows.assign_cluster(work.session, cluster_id, id=practice.id)
     work.audit("credited", "practice", practice.id)
+    before = countries.get(practice.cluster_id or 0)
+    return None if before == countries[cluster_id] else before
 
 
 def source_cluster(work: UserUnitOfWork, text: str) -> int | None:
     """Return the cluster that an editor's text comes from, or else the caller's.
 
-    That is its sender's if it is an email, or else the only one named at its top.
+    That is its sender's if it is an email, or else the only one named at its top or
+    in its signature.
     """
     own = work.caller.actor.cluster_id
     if not work.may(Permission.ACCEPT_PRACTICE):

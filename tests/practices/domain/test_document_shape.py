@@ -236,3 +236,23 @@ def test_no_heading_is_guessed_where_the_headings_are_marked():
 
 def test_known_town_gives_a_practice_its_country():
     assert with_place(PracticeContent(), "Munich").country == "DE"
+
+
+@pytest.mark.parametrize("title", ["", "Night nurses\n\n"])
+def test_saved_email_loses_its_greeting_and_has_its_title_once(title):
+    text = f"# Our practice: night nurses\n\nDear Bo,\n\n{title}{BODY}"
+
+    content = extract_practice(text)
+
+    assert (content.title, content.description) == ("Night nurses", BODY)
+
+
+@pytest.mark.parametrize(
+    ("line", "is_credit"),
+    [("North Bay, contact Ada Example", True), ("Fewer falls, contact by app", False)],
+)
+def test_contact_after_an_organisation_is_left_out(line, is_credit):
+    text = f"# Night nurses\n\n{line}\n\n# What we did\n\n{BODY}"
+
+    assert ("contact" in str(extract_practice(text))) is not is_credit
+    assert (omitted_credits(text) == [line]) is is_credit

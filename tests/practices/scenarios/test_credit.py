@@ -59,18 +59,36 @@ def test_cluster_at_the_top_is_preselected(slack, convenor, chair, line, country
     assert load_practice(convenor).cluster_id == cluster_id(convenor, country)
 
 
+@pytest.mark.parametrize(
+    ("ending", "place"),
+    [("Best regards,\nJo\n{}", "Portugal"), ("{} helped us.", "Estonia")],
+)
+def test_cluster_in_the_signature_is_preselected(slack, convenor, chair, ending, place):
+    name = stored.column(convenor.deps.db, "organisation.name")[-1]
+    text = f"{TEXT}\n\n{'It works well. ' * 30}\n\n{ending.format(name)}"
+
+    open_short_form(slack, chair, channel=CHANNEL, text=text)
+
+    assert field_text(chair.view, "where") == place
+
+
 def test_credit_is_chosen_and_corrected_in_the_form(slack, convenor, chair):
     own, other = (cluster_id(convenor, country) for country in ("EE", "PT"))
     open_short_form(slack, chair, channel=CHANNEL, text=TEXT)
 
     share(chair, credit=str(other))
+    assert "in another country" in str(chair.view)
+    share(chair, where="Portugal")
 
+    assert load_practice(convenor).content.country == "PT"
     assert load_practice(convenor).cluster_id == other
     assert own in stored.column(convenor.deps.db, "membership.cluster_id", role="chair")
 
     open_short_form(slack, chair, channel=CHANNEL, text="edit P-1")
     share(chair, credit=str(own))
+    share(chair)
 
+    assert load_practice(convenor).content.country == "PT"
     assert load_practice(convenor).cluster_id == own
 
 

@@ -23,6 +23,10 @@ _AFTER_NAME = re.compile(r"[,;(<|]| [-\u2013\u2014] ")
 _BETWEEN_NAMES = re.compile(r",? (?:and|&) |, ")
 # "Written by Ada Example", up to the name.
 _BEFORE_NAME = re.compile(r"\w+(?: [a-zà-ÿ]+)?:? ")
+# "North Bay Cluster, contact Ada Example", up to the name.
+_BEFORE_CONTACT = re.compile(
+    r"(?i)[^.:]{1,60}(?:, | [-\u2013|] | \()contact(?: person)?:? "
+)
 _TWO_WORDS = re.compile(r"(?!The |Our |An? )\S+ \S+")
 # "Hi all," and perhaps a sentence that only announces the text.
 _COVERING_NOTE = re.compile(
@@ -30,8 +34,11 @@ _COVERING_NOTE = re.compile(
     r"(?:\s+(?:here(?: is|.s)|please find|below is|attached is)"
     r"[^.:\d\n]{,60}[.:]?)? *\n"
 )
-_MAIL_HEADER = re.compile(r"(?i)\s*+(?:(?:from|sent|date|to|cc|subject): .*\n)+")
-_SUBJECT = re.compile(r"(?im)^subject: (?:(?:re|fwd?): )*(.*)")
+# A saved email has only its subject, as a heading.
+_MAIL_HEADER = re.compile(
+    r"(?i)\s*+(?:(?:(?:from|sent|date|to|cc|subject): .*\n)+|# .*\n)"
+)
+_SUBJECT = re.compile(r"(?im)^(?:subject:|#) (?:(?:re|fwd?): )*(.*)")
 _FROM_US = "(?:(?:from|for) us|from our side|for the (?:white )?paper)"
 _OUR_PRACTICE = (
     r"(?:(?:(?:I|we)(?: want| would like|.d like) to (?:share|submit)"
@@ -61,13 +68,16 @@ def split_covering_note(text: str) -> tuple[list[str], str]:
     if note is None:
         return [], text
     head = text[: note.start()]
+    body = _without_wish(text[note.end() :].lstrip("\n"))
     subjects = [
         f"Subject: {_without_wish(each)}"
         for each in _SUBJECT.findall(head)
         if not re.fullmatch(f"(?i){_OUR_PRACTICE}", each.strip())
     ]
+    first, _, rest = body.partition("\n")
+    if f"subject: {first.strip()}".casefold() in map(str.casefold, subjects):
+        body = rest.lstrip("\n")
     fields = filter(None, _SUBJECT.sub("", head).strip().split("\n"))
-    body = _without_wish(text[note.end() :].lstrip("\n"))
     return [*fields, " ".join(note[0].split())], "\n\n".join([*subjects, body])
 
 
@@ -173,7 +183,11 @@ def _starts_with_name(text: str) -> bool:
 
 
 def _is_byline(line: str) -> bool:
-    if len(line) > _MAX_LINE_LENGTH or line.endswith(".") or not is_byline(line):
+    if len(line) > _MAX_LINE_LENGTH or line.endswith("."):
+        return False
+    if contact := _BEFORE_CONTACT.match(line):
+        return _starts_with_name(line[contact.end() :])
+    if not is_byline(line):
         return False
     lead = _BEFORE_NAME.match(line)
     if lead is None:
