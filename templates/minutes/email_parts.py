@@ -54,7 +54,7 @@ def without_frame(notes: str) -> str:
     """Remove an email's subject, its signature and a short message that it quotes."""
     notes = _without_quoted_mail(notes)
     notes = _BELOW_DASHES.sub(lambda block: _statements_in(block[1]), notes)
-    notes = _without_signature(_SUBJECT.sub("", notes))
+    notes = without_signature(_SUBJECT.sub("", notes))
     own, separator, rest = notes.partition("\n## ")
     return _without_farewell(own) + separator + rest
 
@@ -62,8 +62,12 @@ def without_frame(notes: str) -> str:
 def is_courtesy(line: str) -> bool:
     """Whether a line only greets, thanks or introduces the notes."""
     text = html.unescape(line).strip()
-    is_greeting = _GREETING.fullmatch(fold_aligned(text))
-    return bool(is_greeting) or all(map(_is_polite, prose.split_statements(text)))
+    return is_greeting(text) or all(map(_is_polite, prose.split_statements(text)))
+
+
+def is_greeting(line: str) -> bool:
+    """Whether a line is like "Dear all,"."""
+    return bool(_GREETING.fullmatch(fold_aligned(line)))
 
 
 def capitalised(notes: str) -> str:
@@ -98,7 +102,7 @@ def _without_quoted_mail(notes: str) -> str:
     return own + separator + after if is_context and len(quoted) < len(own) else notes
 
 
-def _without_signature(notes: str) -> str:
+def without_signature(notes: str) -> str:
     """Remove "Kind regards", a name and contact details from the end of notes."""
     end = vocabulary.pattern(_SIGNATURE).search(fold_aligned(notes))
     if end is None:

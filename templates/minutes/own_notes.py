@@ -14,7 +14,9 @@ from templates.minutes import email_parts
 from templates.minutes.markdown import editable
 
 _NOTES = "\n## Notes\n\n"
-_TITLE_WORDS = "notes minutes meeting call recap agenda monthly of for the from on"
+_TITLE_WORDS = """notes minutes meeting call recap summary agenda monthly
+    of for the our from on"""
+_RECAP_HEADING = "summary"
 _ROLL = rf"\W*(?:{vocabulary.PRESENT}|{vocabulary.ABSENT})\W*:\W*\w.*"
 # What only made sense in the agenda from which the notes were copied.
 _FROM_AGENDA = re.compile(
@@ -60,7 +62,7 @@ def with_layout(text: str, meeting: Meeting) -> str:
         head = head.replace(listed, f"{listed}\n\n{names}", 1)
     if "\n##" not in notes:
         agenda = {item.title.casefold() for item in meeting.agenda}
-        lines = [*_with_headings(lines, agenda | OTHER_BUSINESS)]
+        lines = [*_with_headings(lines, {*agenda, *OTHER_BUSINESS, _RECAP_HEADING})]
     notes = re.sub(r" *\n{2,}", "\n\n", "\n".join(lines)).strip()
     notes = email_parts.capitalised(notes)
     return head + separator + notes if notes else head
@@ -73,13 +75,15 @@ def _without_own_title(text: str, meeting: Meeting) -> str:
         known = _title_words(head, meeting)
         name, below = (fold_aligned(html.unescape(each)) for each in title.groups())
         is_roll = vocabulary.pattern(_ROLL).fullmatch(below)
-        if _is_title(name, known) and (is_roll or _is_title(below, known)):
+        is_repeated = _is_title(name, known) and (is_roll or _is_title(below, known))
+        # A saved email has its subject as a heading.
+        if is_repeated or email_parts.is_greeting(below):
             notes = text[title.start(2) :]
             if "\n## " not in notes:
                 notes = re.sub(r"(?m)^#(?=##)", "", notes)
             laid_out = with_layout(head + _NOTES + notes, meeting)
             return laid_out.replace(f"{_NOTES}## ", "\n## ")
-    return text
+    return email_parts.without_signature(text)
 
 
 def _is_title(line: str, known: set[str]) -> bool:
@@ -121,4 +125,5 @@ def _is_heading(line: str, above: str, below: str, agenda: Collection[str]) -> b
         return True
     if _SENTENCE_END.search(above) and _BRIEF_TOPIC.fullmatch(title):
         return True
-    return below.startswith("- ") or bool(not above and _SENTENCE_END.search(below))
+    is_first = above.casefold() in {"", _RECAP_HEADING}
+    return below.startswith("- ") or bool(is_first and _SENTENCE_END.search(below))

@@ -120,6 +120,34 @@ def test_polite_line_with_a_fact_stays(group, line):
     assert printed(group, f"{line}\n\nIt rained.\n\n{line}").count(line) == 2
 
 
+def test_saved_email_is_printed_like_a_pasted_one(group):
+    notes = "Hi everyone,\n\nPresent: Anna\n\nIt rained.\n\nKind regards\nZora"
+
+    text = printed(group, f"# Our catch-up\n\n{notes}")
+
+    assert "catch-up" not in text
+    assert "### By name\n\nPresent: Anna" in text
+    assert "## Notes\n\nIt rained.\n\n## " in text
+
+
+def test_signature_below_own_headings_is_not_printed(group):
+    text = printed(group, "# Weather\n\nIt rained.\n\nKind regards\nZora")
+
+    assert "## Weather\n\nIt rained.\n\n## " in text
+
+
+def test_zoom_recap_has_headings_and_neither_its_title_nor_its_notice(group):
+    notes = (
+        "Meeting summary for Group (02/12/2027)\n\nSummary\nGrid Fees\nThey rose.\n\n"
+        "AI-generated content may be inaccurate or misleading. "
+        "Always check for accuracy."
+    )
+
+    text = printed(group, notes)
+
+    assert "## Notes\n\n### Summary\n\n### Grid Fees\n\nThey rose.\n\n## " in text
+
+
 def test_sentence_that_resembles_a_notice_is_printed(group):
     lines = (
         "Hello world",

@@ -23,7 +23,8 @@ _HEADER = (
 )
 _SIGN_OFF = rf"{vocabulary.SIGN_OFF}(?:[,!.] ?(?P<name>[^,.!?:]*)|$)"
 _AI_NOTICE = re.compile(
-    r"(?im)^[^\w\n]{0,9}Generated\sby\sAI(?:\W.{0,40}\baccuracy)?[^\w\n]{0,9}$\n?"
+    r"(?im)^[^\w\n]{0,9}(?:Generated\sby\sAI|AI.generated content may be \w+)"
+    r"(?:\W.{0,60}\baccuracy)?[^\w\n]{0,9}$\n?"
 )
 # Each is a whole line in its usual wording, so that no sentence of the notes is lost.
 _BOILERPLATE = re.compile(
