@@ -265,7 +265,8 @@ class Comparison:
         if candidate.is_later and self.item.is_done and not self.same_number:
             return Fit.NO
         if not self._has_same_wording():
-            return doubt if self._is_related() else Fit.NO
+            is_related = self._is_related() and not self._follows_closed()
+            return doubt if is_related else Fit.NO
         if self.other_owner and not self._is_same_row():
             return doubt
         if self.other_number and self.other_due:
@@ -311,6 +312,15 @@ class Comparison:
         is_counted = (self.item.row or "").isdigit()
         is_telling = self.same_owner or self.item.is_done or not is_counted
         return self.same_number and is_telling
+
+    def _follows_closed(self) -> bool:
+        """Whether it sets a task with its own date, after this action was closed."""
+        candidate = self.candidate
+        is_earlier = not (
+            candidate.is_own or candidate.is_later or candidate.has_lapsed
+        )
+        is_task = self.item.row is None and self.other_due and not self.is_report
+        return is_task and is_earlier and not candidate.is_open
 
     def _is_same_row(self) -> bool:
         if self.same_number or self.candidate.is_own:

@@ -98,6 +98,16 @@ def test_only_notes_that_may_predate_the_erasure_get_the_warning(
     assert ("first name or surname" in preview) is is_old
 
 
+def test_only_a_template_from_before_the_erasure_gets_the_warning(group):
+    old = group.template(2)
+    erase(group)
+    new = after(group.template(2), "Notes", f"{NAME} has left.")
+
+    assert "first name or surname" in shown(group.preview(2, old))
+    assert NAME not in group.preview(2, new).draft.text
+    assert "surname" not in shown(group.preview(2, new.replace(NAME, "Jo")))
+
+
 def test_first_name_that_the_chair_removed_elsewhere_is_not_cut(group):
     group.save(2, "We will ask […] for the figures.")
     erase(group)

@@ -585,3 +585,23 @@ def test_next_meeting_in_brackets_is_no_part_of_a_title(group):
     (item,) = draft_of(group, "Actions\n- Piet: order lunch (next meeting)").items
 
     assert item.text == "Order lunch"
+
+
+def test_farewell_does_not_date_the_notes(group):
+    assert draft_of(group, "It rained.\n\nSee you on 12 March!").stated_on is None
+
+
+def test_putting_a_topic_off_is_not_suggested_as_a_decision(group):
+    assert not draft_of(group, "We will come back to it in January.").items
+    assert draft_of(group, "We will come back to Porto in January.").items
+
+
+def test_task_that_follows_a_finished_one_raises_no_question(database):
+    first = "Action: Anna to send the survey to all living labs by 1 February 2027"
+    group = after_first_minutes(database, first)
+    group.do(actions.complete, number=1)
+
+    text = "Anna will send a reminder to the labs by 19 March."
+    (item,) = draft_of(group, text).items
+
+    assert (item.selected, item.is_asked, item.numbers) == (True, False, ())

@@ -471,3 +471,11 @@ def test_owner_who_has_not_joined_is_named_without_a_question(database):
 
     assert "| A-1 | Print the flyer | Marta Ruiz |" in text
     assert not group.preview(2, write(text, "No reply", 2, "X")).draft.items
+
+
+@pytest.mark.parametrize(("status", "listed"), [("Done", []), ("", [(1,)])])
+def test_blank_status_is_asked_about_only_if_none_is_filled_in(group, status, listed):
+    group.do(actions.set_due_date, number=1, due_on=date(2027, 2, 1))
+    text = write(group.template(2), "A-2", 4, status)
+
+    assert [each.numbers for each in group.preview(2, text).draft.to_review] == listed

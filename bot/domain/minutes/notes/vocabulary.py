@@ -217,7 +217,7 @@ TITLE = _any(r"""minutes, meeting notes, notes (?:of|from), call notes, recap,
     niederschrift, notulen, (?:vergader)?verslag, acta, minuta""")
 MEETING = _any("""meeting, call, telecon, reunion, (?:vorstands)?sitzung, treffen,
     besprechung, vergadering, vergaderdatum, overleg, agenda""")
-OTHER_MEETING = _any(r"""next, previous, prior, last, approv\w+, prochaine?,
+OTHER_MEETING = _any(r"""next, previous, prior, last, approv\w+, see you, prochaine?,
     precedente?, nachste[nrs]?, letzte[nrs]?, volgende, vorige, proxima, anterior""")
 QUOTED_MAIL = _any("""(?:on|le|am|op|el) .+
     (?:wrote|a ecrit|schrieb.*|schreef.*|escribio) ?:,
@@ -331,7 +331,8 @@ LEFT_OPEN = _any("""(?:left|remains?|still) (?:open|unresolved|undecided),
     (?:needs?|requires?) (?:further|more) discussion, no decision, to be decided,
     not (?:yet )?(?:been |to )?(?:decided?|agreed),
     we (?:still )?(?:could|did|have|can) ?n.?t (?:yet )?(?:agree|decide)d?,
-    we (?:still )?(?:will|must|(?:have|need) to) (?:agree|decide)""")
+    we (?:still )?(?:will|must|(?:have|need) to) (?:agree|decide),
+    ^we(?: will|.ll) (?:(?:come back|return) to|revisit|discuss) (?:it|this|that)""")
 # Agreeing on these is not a decision for the group's register.
 # Unlike "the action plan" or "the task force".
 THIS_ACTION = "th(?:is|e) (?:action|task)(?! (?!to |on )[a-z])"

@@ -52,6 +52,8 @@ def with_reports(
         found = _reports(draft, [*map(_closing_item, earlier)], history, key_of)
         draft = reported_items.without_citations(draft, found)
     stated = reported_items.stated_numbers(draft)
+    if draft.is_template and any(item.is_done for item in draft.items):
+        return replace(draft, to_review=())  # the rows left blank are still open
     others = (item for item in still_open if stated.isdisjoint(item.numbers))
     actions = sorted(others, key=lambda item: item.outcome.due or date.max)
     text = "" if draft.is_template else draft.searched_text

@@ -83,6 +83,13 @@ def may_predate_erasure(work: UnitOfWork, text: str, held_on: date) -> bool:
     return audit.has_event_since(work.session, work.sig.id, "erased", since)
 
 
+def is_newer_template(work: UnitOfWork, text: str) -> bool:
+    """Whether a text is a template that was prepared after the last erasure."""
+    since = prepared_at(text)
+    scope = work.session, work.sig.id
+    return since is not None and not audit.has_event_since(*scope, "erased", since)
+
+
 def redact_file_name(work: UnitOfWork, name: str, names: SlackNames) -> str:
     """Remove erased names from a file's name, where hyphens may stand for spaces."""
     name = redact(work, name, names, is_old=True)

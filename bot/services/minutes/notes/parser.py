@@ -113,8 +113,9 @@ def read(
     if redacted != text:
         draft = _read_text(work, redacted, names, held, part)
         draft = replace(draft, omissions=(_NAME_LEFT_OUT,))
-    if is_old or redacted != text:
+    if redacted != text or (is_old and not erased.is_newer_template(work, text)):
         draft = replace(draft, omissions=(erased.CHECK_FOR_NAME, *draft.omissions))
+    if is_old or redacted != text:
         file_name = erased.redact_file_name(work, file_name, names)
     return replace(draft, file_name=file_name)
 
