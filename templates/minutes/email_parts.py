@@ -3,6 +3,7 @@
 import html
 import re
 from calendar import day_name, month_name
+from collections.abc import Collection
 
 from bot.domain.common.folding import fold_aligned
 from bot.domain.common.personal_data.contact_details import contact_details
@@ -35,34 +36,37 @@ _DAYS = " ".join((*day_name, *month_name)).lower()
 # A sentence that consists of these words alone has no fact for the minutes.
 _POLITE_WORDS = frozenset(
     f"""{_DAYS} a again all and any anything apologies are as attached below best break
-    brief call christmas coming corrections delay delayed easter enjoy everybody
-    everyone few find for forgot forgotten from good great happy have here holiday
-    holidays i if in is joining know last late let lively lot lovely many me meeting
-    merry minutes missed month my new next nice notes of on our please productive
-    promised quick relaxing rest s see short some something soon sorry summary summer
-    thank thanks the these this time to today week weekend welcome who wish wishing
-    wonderful year yesterday you your joined came""".split()
+    brief call came christmas coming corrections delay delayed easter enjoy everybody
+    everyone few find for forgot forgotten forward from good great happy have here
+    holiday holidays i if in is joined joining know last late let lively looking lot
+    lovely many me meeting merry minutes missed month my new next nice notes of on our
+    please productive promised quick relaxing rest s see seeing short shout some
+    something soon sorry summary summer thank thanks the these this time to today week
+    weekend welcome who wish wishing wonderful year yesterday you your""".split()
 )
 _POLITE_PHRASE = any_of(r"""^(?:many )?thanks?, ^here(?: are| is|.s), please find,
     ^(?:sorry|apologies) for (?:the |my )?(?:delay|late), (?:below|attached)(?=\W*$),
-    let me know if i, corrections (?:are )?welcome, wish(?:ing)? you,
-    ^(?:enjoy|happy|merry|see you), ^have a (?:nice|good|great|lovely|relaxing)""")
-_NAME = re.compile(r"[A-ZÀ-Þ][^\W\d]+ *")
+    (?:let me know|shout) if i, corrections (?:are )?welcome, wish(?:ing)? you,
+    ^(?:enjoy|happy|merry|see you), ^have a (?:nice|good|great|lovely|relaxing),
+    ^looking forward""")
+_NAME = re.compile(r"[A-ZÀ-Þ][^\W\d]+(?: [A-ZÀ-Þ][^\W\d]+)? *")
 
 
 def without_frame(notes: str) -> str:
     """Remove an email's subject, its signature and a short message that it quotes."""
     notes = _without_quoted_mail(notes)
     notes = _BELOW_DASHES.sub(lambda block: _statements_in(block[1]), notes)
-    notes = without_signature(_SUBJECT.sub("", notes))
-    own, separator, rest = notes.partition("\n## ")
-    return _without_farewell(own) + separator + rest
+    return _without_farewell(without_signature(_SUBJECT.sub("", notes)))
 
 
-def is_courtesy(line: str) -> bool:
-    """Whether a line only greets, thanks or introduces the notes."""
+def is_courtesy(line: str, known: Collection[str] = ()) -> bool:
+    """Whether a line only greets, thanks or introduces the notes.
+
+    ``known`` are the words that name or date the meeting.
+    """
     text = html.unescape(line).strip()
-    return is_greeting(text) or all(map(_is_polite, prose.split_statements(text)))
+    sentences = prose.split_statements(text)
+    return is_greeting(text) or all(_is_polite(each, known) for each in sentences)
 
 
 def is_greeting(line: str) -> bool:
@@ -75,10 +79,11 @@ def capitalised(notes: str) -> str:
     return _COURTESY.sub(lambda word: word[0].capitalize(), notes)
 
 
-def _is_polite(sentence: str) -> bool:
-    words = re.findall(r"\w+", fold_aligned(sentence))
-    has_no_fact = _POLITE_WORDS.issuperset(words)
-    return has_no_fact and vocabulary.mentions(_POLITE_PHRASE, sentence)
+def _is_polite(sentence: str, known: Collection[str]) -> bool:
+    words = set(re.findall(r"\w+", fold_aligned(sentence)))
+    if vocabulary.mentions("notes|minutes|summary", sentence):
+        words.difference_update(known)
+    return words <= _POLITE_WORDS and vocabulary.mentions(_POLITE_PHRASE, sentence)
 
 
 def _without_farewell(notes: str) -> str:

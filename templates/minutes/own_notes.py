@@ -52,7 +52,7 @@ def with_layout(text: str, meeting: Meeting) -> str:
         if attendance and vocabulary.pattern(_ROLL).fullmatch(line):
             roll.append(lines[0].strip())
         elif lines[0] and not (
-            _is_title(line, known) or email_parts.is_courtesy(lines[0])
+            _is_title(line, known) or email_parts.is_courtesy(lines[0], known)
         ):
             break
         del lines[0]

@@ -90,7 +90,8 @@ def test_signature_below_a_sign_off_in_two_languages_is_not_printed(group):
             "thanks for a good meeting.",
             "Let me know if I missed anything.\n\nBest\nZora",
         ),
-        ("Please find the minutes below.", "See you in March,\nZora"),
+        ("Please find the minutes of 12 February below.", "See you in March,\nZora"),
+        ("Notes below.", "Looking forward to seeing you!\n\nZora Quill"),
     ],
 )
 def test_covering_remarks_are_not_printed(group, opening, ending):
@@ -128,6 +129,12 @@ def test_saved_email_is_printed_like_a_pasted_one(group):
     assert "catch-up" not in text
     assert "### By name\n\nPresent: Anna" in text
     assert "## Notes\n\nIt rained.\n\n## " in text
+
+
+def test_farewell_below_the_last_heading_is_not_printed(group):
+    notes = "# Minutes\n\nHello,\n\n## Weather\n\nIt rained.\n\nSee you soon!\nZora"
+
+    assert "## Weather\n\nIt rained.\n\n## " in printed(group, notes)
 
 
 def test_signature_below_own_headings_is_not_printed(group):
