@@ -129,6 +129,8 @@ class FileImport:
         """The file's name and content, converted back if Word or Excel saved it."""
         name = self.file.name
         data = read_up_to(self.file, MAX_BYTES)
+        if self.file.stat().st_size > MAX_BYTES:
+            return name, data  # it will be refused, and opening it may exhaust memory
         if name.lower().endswith(_DOCUMENT_SUFFIXES):
             data = open_file(name, data)
         return workbooks.to_original_format(name, data)
