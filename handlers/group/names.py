@@ -23,6 +23,14 @@ def slack_names(request: Request) -> SlackNames:
     return _look_up(request)
 
 
+def own_name(request: Request) -> str:
+    """Return the caller's full name in Slack; empty if it can't be looked up."""
+    user_id = request.origin.user_id
+    cache = request.deps.names
+    known = cache.get(request.args.client, [user_id], request.deps.clock())
+    return known.names.get(user_id, "")
+
+
 def _look_up(request: Request, others: Collection[str] = ()) -> SlackNames:
     ids = request.read(owners.user_ids)
     cache = request.deps.names

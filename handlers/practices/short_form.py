@@ -38,6 +38,7 @@ from bot.slack.replies import AnyView
 from bot.slack.router import Request, Router, autosave
 from handlers.group.buttons import useful_buttons
 from handlers.group.form_drafts import update_open_form, update_requirements
+from handlers.group.names import own_name
 from handlers.practices import long_form as long_form_handlers
 from handlers.practices.lookup import COMMAND, read_button
 from templates.common import expandable
@@ -261,6 +262,7 @@ def _share(request: Request) -> Practice | View:
         idea=idea,
         nonce=state.nonce,
         confirmed=state.confirmed,
+        author=own_name(request),
     )
     if warnings:
         state = replace(state, confirmed=warnings.confirmed)

@@ -356,8 +356,10 @@ def without_other_region(content: PracticeContent) -> PracticeContent:
     return with_region(content, None)
 
 
-def contacts_in(content: PracticeContent) -> dict[str, tuple[str, ...]]:
-    """Return possible contact details and personal ID numbers, by field.
+def contacts_in(
+    content: PracticeContent, author: str = ""
+) -> dict[str, tuple[str, ...]]:
+    """Return possible contact details, ID numbers and the author's name, by field.
 
     Links and the grant number are exempt. The region's name is included because it
     holds the free-text place of an idea.
@@ -366,4 +368,7 @@ def contacts_in(content: PracticeContent) -> dict[str, tuple[str, ...]]:
     if content.funding is not None:
         texts["funding_programme"] = content.funding.programme or ""
     contacts = {name: contact_details(text) for name, text in texts.items() if text}
+    if " " in author and content.attribution is not Attribution.NAME_AND_ORGANISATION:
+        for name in (name for name in contacts if author in texts[name]):
+            contacts[name] += (author,)
     return {name: details for name, details in contacts.items() if details}

@@ -374,11 +374,15 @@ def idea_warnings(
     idea: ShortFormAnswers,
     nonce: str = "",
     confirmed: frozenset[str] = frozenset(),
+    author: str = "",
 ) -> SubmissionWarnings:
-    """Return the contact details in a short form, and in the draft behind it."""
+    """Return the contact details in a short form, and in the draft behind it.
+
+    ``author`` is the caller's full name, which is only published with their consent.
+    """
     draft = queries.own_by_nonce(work, nonce) if nonce else None
     before = draft.content if draft else PracticeContent()
-    return _contact_warnings(contacts_in(idea.apply_to(before)), confirmed)
+    return _contact_warnings(contacts_in(idea.apply_to(before), author), confirmed)
 
 
 @command(None)

@@ -256,3 +256,19 @@ def test_contact_after_an_organisation_is_left_out(line, is_credit):
 
     assert ("contact" in str(extract_practice(text))) is not is_credit
     assert (omitted_credits(text) == [line]) is is_credit
+
+
+def test_name_after_an_organisation_is_left_out():
+    line = "North Bay Cluster, Ada Example"
+
+    assert omitted_credits(f"# Night nurses\n\n{line}\n\n## What we did\n\n{BODY}") == [
+        line
+    ]
+
+
+def test_apology_before_the_announcement_is_left_out():
+    text = (
+        f"Dear Bo,\n\nsorry for late. Here is our practice.\n\nNight nurses\n\n{BODY}"
+    )
+
+    assert extract_practice(text).description == BODY

@@ -148,6 +148,17 @@ def test_contact_details_warning_is_shown_once(slack, convenor, member):
     assert load_practice(convenor).content.evidence == "Ask anna@example.org"
 
 
+@pytest.mark.extended
+def test_authors_own_name_triggers_warning(slack, member):
+    slack.workspace.users["UMEMBER"].real_name = "Ada Example"
+    open_short_form(slack, member, channel=CHANNEL)
+    member.fill(COMPLETE | {"result": "Ask Ada Example for the figures"})
+
+    assert member.submit().errors == {}
+
+    assert "number: Ada Example." in str(member.view)
+
+
 def test_contact_details_in_place_trigger_warning(slack, convenor, member):
     open_short_form(slack, member, channel=CHANNEL)
     member.fill(COMPLETE | {"where": "Tartu, +372 5123 4567"})

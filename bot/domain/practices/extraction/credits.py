@@ -31,7 +31,8 @@ _TWO_WORDS = re.compile(r"(?!The |Our |An? )\S+ \S+")
 # "Hi all," and perhaps a sentence that only announces the text.
 _COVERING_NOTE = re.compile(
     r"(?i)\s*+(?:hi|hello|hey|dear|good morning|hallo|bonjour)(?: \w+){,3}[,!]"
-    r"(?:\s+(?:here(?: is|.s)|please find|below is|attached is)"
+    r"(?:\s+(?:(?:sorry|thanks?)\b[^.!\d\n]{,60}[.!] )?"
+    r"(?:here(?: is|.s)|please find|below is|attached is)"
     r"[^.:\d\n]{,60}[.:]?)? *\n"
 )
 # A saved email has only its subject, as a heading.
@@ -201,9 +202,12 @@ def _has_only_names(line: str, text: str) -> bool:
     """Whether a line lists first names and surnames, unlike a place or a subtitle."""
     if len(line) > _MAX_LINE_LENGTH or ":" in line or line.endswith((".", "?")):
         return False
-    for name in _BETWEEN_NAMES.split(line):
-        if not (_TWO_WORDS.fullmatch(name) and name.istitle() and is_name(name)):
-            return False
+    names = _BETWEEN_NAMES.split(line)
+    if not all(name.istitle() and is_name(name) for name in names):
+        return False
+    # An organisation, which may have more words, can precede them.
+    if not all(map(_TWO_WORDS.fullmatch, names[1:] or names)):
+        return False
     ordinary_words = {*re.findall(r"\w+", text)} & {*re.findall(r"\w+", line.lower())}
     return ordinary_words <= {"and"} and not countries_in(line)
 
