@@ -27,6 +27,7 @@ _WORD = re.compile(r"[^\W\d_]{2}")
 _ADDRESS = re.compile(r"(?<!\S)\S*?(?:://|www\.|@)\S*")
 # "Remote Heart" may go on in the next paragraph; a longer line is a title by itself.
 _MAX_FRAGMENT_WORDS = 3
+_TASK = re.compile(r"[A-ZÀ-Þ]\w+ (?:to|will) [a-z]")
 _MEGA = 1_000_000
 # Slightly larger type is not a heading: with 11 pt text, 13 pt is one and 12 pt isn't.
 _HEADING_SIZE_RATIO = 1.15
@@ -35,17 +36,22 @@ _TITLE_WINDOW = 12  # the title is the largest text among this many opening para
 
 def as_cell(blocks: Iterable[TextBlock]) -> str:
     """Join the paragraphs of a cell on one line, with semicolons where needed."""
-    texts = [text for block in blocks if (text := _with_names_apart(block))]
+    return _joined([text for block in blocks if (text := _with_names_apart(block))])
+
+
+def _joined(texts: list[str]) -> str:
     for at, text in enumerate(texts[:-1]):
-        if text[-1].isalnum():
+        if text[-1].isalnum() or (text[-1] == ")" and _TASK.match(texts[at + 1])):
             texts[at] = f"{text};"
     return " ".join(texts)
 
 
 def _with_names_apart(block: TextBlock) -> str:
-    """Separate names on three or more lines; two lines are as often one name."""
+    """Separate tasks, and names on three or more lines; two are as often one name."""
     lines = block.text.strip().split("\n")
     is_list = lines[2:] and all(is_name(re.split("[(,]", line)[0]) for line in lines)
+    if all(map(_TASK.match, lines)):
+        return _joined(lines)
     return ("; " if is_list else "\n").join(lines)
 
 

@@ -48,7 +48,9 @@ _ATTENDANCE = re.compile(
 _NAMES_ATTENDEES = re.compile(r"(?m)^(?:### By name|Also present: |Guests: )")
 _STRUCK = re.compile(r"&#126;&#126;(\S[^|\n]{0,2000}?)&#126;&#126;")
 _ONLY_APOLOGIES = re.compile(r"(?<=\n## )Present(?=\n\nApologies: )")
-_LINE_END = re.compile(r"(?m)\. (?=[A-Z])|(?<=[?!]) (?=[A-Z])| \||\s*(?:<br ?/?>|\\)?$")
+_LINE_END = re.compile(
+    r"(?m)\. (?=[A-Z\[]|&#91;)|(?<=[?!]) (?=[A-Z])| \||\s*(?:<br ?/?>|\\)?$"
+)
 
 
 def pdf_file(record: MinutesSource, design: GroupDesign) -> OutgoingFile:

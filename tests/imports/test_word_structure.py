@@ -311,3 +311,20 @@ def test_word_body_has_the_bytes_of_its_images():
     ((_, content),) = read_document("a.docx", file.getvalue()).accepted.images
 
     assert content == picture
+
+
+@pytest.mark.parametrize(
+    "paragraphs",
+    [
+        ["Jo to pay (5 Nov)", "Bo to write"],
+        ["Jo to pay (5 Nov)\nBo to write"],
+    ],
+)
+def test_tasks_in_one_cell_stay_apart(paragraphs):
+    word = docx.Document()
+    cell = word.add_table(1, 2).cell(0, 1)
+    for text in paragraphs:
+        cell.add_paragraph(text)
+    word.save(file := BytesIO())
+
+    assert "(5 Nov); Bo to" in read_document("", file.getvalue()).text

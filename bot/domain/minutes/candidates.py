@@ -26,6 +26,7 @@ from bot.domain.minutes.notes.duplicates import (
     similarity,
 )
 from bot.domain.minutes.notes.people import starts_with_verb
+from bot.domain.minutes.task_words import object_stems
 
 # "Send the slides" and "Send the minutes" score 0.4, and are not worth a question.
 RELATED_SCORE = 0.5
@@ -265,7 +266,7 @@ class Comparison:
         if candidate.is_later and self.item.is_done and not self.same_number:
             return Fit.NO
         if not self._has_same_wording():
-            is_related = self._is_related() and not self._follows_closed()
+            is_related = self._is_related() and not self._is_next_task()
             return doubt if is_related else Fit.NO
         if self.other_owner and not self._is_same_row():
             return doubt
@@ -313,14 +314,18 @@ class Comparison:
         is_telling = self.same_owner or self.item.is_done or not is_counted
         return self.same_number and is_telling
 
-    def _follows_closed(self) -> bool:
-        """Whether it sets a task with its own date, after this action was closed."""
+    def _is_next_task(self) -> bool:
+        """Whether it is a new task, as this one is closed or has another object."""
         candidate = self.candidate
         is_earlier = not (
             candidate.is_own or candidate.is_later or candidate.has_lapsed
         )
-        is_task = self.item.row is None and self.other_due and not self.is_report
-        return is_task and is_earlier and not candidate.is_open
+        is_task = self.other_due and not (self.item.row or self.is_report)
+        text = self.item.cells.text
+        is_other = starts_with_verb(text) and object_stems(text).isdisjoint(
+            object_stems(candidate.copies[0].title)
+        )
+        return is_task and is_earlier and (is_other or not candidate.is_open)
 
     def _is_same_row(self) -> bool:
         if self.same_number or self.candidate.is_own:

@@ -69,6 +69,8 @@ _TALK = re.compile(
     r"(?i)\b(?:discussed|mentioned|proposed|suggested|offered|said|told|noted|explained"
     r"|wanted|liked|thought|reminded|raised|talked about|went through)\b"
 )
+# "The most cited barrier" reports no event.
+_ADJECTIVE = re.compile(r"\b(?:the|an?|most|least|very) \w+ed(?= \w)")
 _FINDINGS = re.compile(
     r"(\b(?:presented|showed) [^:.]+): (?!it\b|only |not |still )[^.]+"
 )
@@ -211,7 +213,7 @@ def _extent_of(report: str, task: str, *, is_listed: bool) -> Progress:
     rest, verdicts = _VERDICT.subn("", report)
     if is_named and verdicts and not signals.is_doubtful(rest):
         return Progress.DONE
-    is_only_talk = not mentions(_OUTCOME, _TALK.sub("", status))
+    is_only_talk = not mentions(_OUTCOME, _ADJECTIVE.sub("", _TALK.sub("", status)))
     return Progress.UNCLEAR if is_only_talk else Progress.PROBABLY_DONE
 
 

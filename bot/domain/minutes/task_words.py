@@ -23,6 +23,11 @@ def main_stems(task: str) -> set[str]:
     return stems(first if " " in first else " ".join([first, *rest[:1]]))
 
 
+def object_stems(task: str) -> set[str]:
+    """Return the stems of a task's object."""
+    return main_stems(task) - stems(task.partition(" ")[0])
+
+
 def names_task(phrase: str, task: str) -> bool:
     """Whether a phrase has only a task's words, including its verb or its object."""
     words = stems(phrase)

@@ -5,7 +5,7 @@ import pytest
 from bot.services.actions import commands as actions
 from bot.services.minutes.notes import answers
 
-from support.meetings.monthly_minutes import after_first_minutes
+from support.meetings.monthly_minutes import after_first_minutes, shown
 
 pytestmark = pytest.mark.extended
 
@@ -605,3 +605,69 @@ def test_task_that_follows_a_finished_one_raises_no_question(database):
     (item,) = draft_of(group, text).items
 
     assert (item.selected, item.is_asked, item.numbers) == (True, False, ())
+
+
+def test_task_with_another_object_raises_no_question(database):
+    first = "Action: Anna to propose a hospital for a site visit by 1 February 2027"
+    group = after_first_minutes(database, first)
+
+    text = "Anna to confirm the site visit date with the hospital by 19 March."
+    (item,) = draft_of(group, text).items
+
+    assert (item.selected, item.is_asked, item.numbers) == (True, False, ())
+
+
+def test_request_to_everyone_is_a_task_beside_it_was_agreed(group):
+    text = (
+        "Present: Anna\nApologies: Piet\n\nIt was agreed that we meet in Porto.\n\n"
+        "Please everyone register for the fair by 30 March."
+    )
+
+    ticked = [each.text for each in draft_of(group, text).items if each.selected]
+
+    assert ticked[1:] == ["Register for the fair"]
+
+
+@pytest.mark.parametrize(
+    ("before", "is_ticked"),
+    [
+        ("The group reviewed the plans.", True),
+        ("The group met with the mayors.", False),
+        ("Anna and Piet reviewed the plans.", False),
+    ],
+)
+def test_they_agreed_is_ticked_if_they_are_the_group(group, before, is_ticked):
+    (item,) = draft_of(group, f"{before} They agreed to hold it in Porto.").items
+
+    assert item.selected is is_ticked
+
+
+def test_date_of_a_zoom_recap_has_the_month_first(group):
+    text = "Meeting summary for the SIG (02/12/2027)\n\nWe talked."
+
+    assert f"{draft_of(group, text).stated_on}" == "2027-02-12"
+
+
+@pytest.mark.parametrize(
+    "text",
+    ["Anna and Piet preferred May.", "Anna welcomed Piet Sousa, who is new here."],
+)
+def test_everyone_who_takes_part_in_a_recap_is_expected(group, text):
+    names = "Lisbon Health Cluster", "Tallinn Health Cluster"
+
+    preview = shown(group.preview(2, f"{'It rained. ' * 30}\n\n{text}"))
+
+    assert all(name in preview for name in names)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Piet noted that the desk is too small.",
+        "Anna explained that rent is the most cited barrier to relocation.",
+    ],
+)
+def test_remark_on_the_same_topic_does_not_suggest_closing(group, text):
+    listed = draft_of(group, text).to_review
+
+    assert not any(each.selected or each.is_untouched or each.report for each in listed)

@@ -4,6 +4,7 @@ import pytest
 
 from bot.services.actions import commands as actions
 
+from support.databases import stored
 from support.meetings.monthly_minutes import after_first_minutes
 from support.meetings.saved_notes import NAMES
 
@@ -276,3 +277,13 @@ def test_apologies_alone_are_not_listed_as_present(group):
 
     assert "Apologies: Lisbon Health Cluster." in text
     assert "Present" not in text
+
+
+def test_number_stays_with_its_sentence_before_an_erased_name(group):
+    group.save(2, "We decided to meet in Porto. Zora is leaving.")
+    body = stored.column(group.database, "minutes.body")[-1]
+    stored.update(
+        group.database, "minutes", {"body": body.replace("Zora", "[…]")}, body=body
+    )
+
+    assert "in Porto (D-1). […]" in group.printed(2)

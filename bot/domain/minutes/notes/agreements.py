@@ -15,7 +15,14 @@ _GERMAN = re.compile(r" (?:und|die|das|ist|nicht|einen?) ")
 _ENGLISH = re.compile(r" (?:and|the|is|not|to) ")
 # A chair's own notes often have these signs of formal minutes, too.
 _EVERYDAY_SIGNS = frozenset(
-    {"apologies", "aob", "other business", "minutes of", "previous minutes"}
+    {
+        "apologies",
+        "aob",
+        "other business",
+        "minutes of",
+        "previous minutes",
+        "it was agreed",
+    }
 )
 _ADVERBS = (
     r"\b(?:(?!assembly|previously|recently|subsequently|july)\w+ly|also|then|now"

@@ -46,6 +46,7 @@ _ON_MOTION = f"{_FORMAL}|carried"
 _EMPTY_ITEM = r"^[^:]*(?:vote|motion|resolution)s: none"
 _UNSETTLED = f"{vote_words.VOTE_PUT_OFF}|{vote_words.NO_MAJORITY}"
 _DECLARED = f"{vote_words.PASSED}|{vote_words.ALL_IN_FAVOUR}"
+_ONLY_THE_MEETING = r"^the (?:group|team) (?:reviewed|discussed|met)(?!.* with )"
 _OWN_WORDS = r"^(?:\w+ ){0,3}we|^also agreed"
 _AMOUNT = re.compile(r"(?:[£$€] ?[\d,.]*\d|\d[.,]\d\d|\d ?€)$")
 _LACKS_SUBJECT = (
@@ -464,7 +465,7 @@ class DecisionCollector:
 
     def _guess(self, sentence: str, *, is_review: bool) -> None:
         is_informal = self._assembly.may_be_casual and not is_review
-        if is_informal and prose.is_clear_decision(sentence):
+        if is_informal and prose.is_clear_decision(self._with_subject(sentence)):
             if len(self._clear) < MAX_ITEMS:
                 text = self._with_topic(as_sentence(sentence))
                 decision = ProposedDecision(text=text, agenda_item=self._agenda_item)
@@ -475,6 +476,12 @@ class DecisionCollector:
             or (is_informal and loose.may_decide(sentence))
         ):
             self._offer(sentence)
+
+    def _with_subject(self, sentence: str) -> str:
+        """Replace "They" where the paragraph's last sentence is about the meeting."""
+        previous = "" if self._is_new_paragraph else "".join(self._context[-1:])
+        is_meeting = mentions(_ONLY_THE_MEETING, previous)
+        return re.sub("^They ", "We ", sentence) if is_meeting else sentence
 
     def _with_topic(self, decision: str) -> str:
         """Put its context before a decision like "Agreed on 17 June"."""

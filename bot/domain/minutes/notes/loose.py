@@ -16,9 +16,10 @@ _QUESTION_TO_ALL = re.compile(
     r"(?:Can|Could|Would) (?:(?:each|every) (?:cluster|member|one of you|of you)"
     r"|every(?:one|body)|you all|all(?: clusters| members| of you)?) (?:please )?(.+)"
 )
+_ALL = "(?:all|everyone|everybody)"
 _INSTRUCTION_TO_ALL = re.compile(
     r"(?i)(?:(?:\w+ ){0,2}(?:for|to) (?:all|everyone): (?:please )?"
-    r"|(?:.*, )?(?:please all|all please) "
+    rf"|(?:.*, )?(?:please,? {_ALL},?|{_ALL},? please) "
     r"|for (?:the )?next (?:time|meeting),? (?:all|everyone) )(\w+?)s?\b(.+)"
 )
 _PLEASE = re.compile(r"Please,? (?!find|note|see|let me know|be |do not|don.t)(.+)")

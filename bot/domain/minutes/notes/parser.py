@@ -42,6 +42,8 @@ DATE = re.compile(
     r"|\d\d?(?:st|nd|rd|th|er|\.)? (?:of |de )?[^\W\d]{3,10}\b\.?(?:,? (?:de )?\d{4})?"
     r"|[^\W\d]{3,9}\.? \d\d?(?:st|nd|rd|th)?,? \d{4})(?![\d:])"
 )
+# Zoom puts the month first.
+_ZOOM_TITLE = re.compile(r"(?i)^(meeting summary for .+\()(\d\d)/(\d\d)/")
 _MARKED_LINE = (
     rf"(?m)^[^\w\n]{{0,9}}(?:{vocabulary.ACTIONS}|{vocabulary.DECISION})[ "
     rf"*_]{{0,3}}(?::|$)"
@@ -250,7 +252,7 @@ def meeting_date(lines: Sequence[NotesLine], around: date) -> date | None:
     label = pattern(
         rf"\b(?:{vocabulary.TITLE}|{vocabulary.MEETING}|{vocabulary.DATE}|when)\b"
     )
-    head = _head(lines)
+    head = [_ZOOM_TITLE.sub(r"\1\3/\2/", line) for line in _head(lines)]
     labelled = [line for line in head if label.search(fold_aligned(line))]
     short = [line for line in head if len(line) <= _DATE_LINE]
     # Beneath the title: "North Sea Cluster Association, 8 December 2026".

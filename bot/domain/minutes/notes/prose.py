@@ -89,11 +89,15 @@ _NO_MEETING_IN = re.compile(
 )
 _AGREED_TO = r"(?:[^:.]{1,80}: )?(?:agreed|decided) (?:not )?to \w+ \S"
 _SPEAKER = re.compile(
-    r"\b([A-ZÀ-Þ]\w+(?: [A-ZÀ-Þ]\w+)?) (?:said|asked|confirmed|described|explained"
+    r"\b([A-ZÀ-Þ]\w+(?: [A-ZÀ-Þ]\w+)?(?: and [A-ZÀ-Þ]\w+)?) "
+    r"(?:said|asked|confirmed|described|explained"
     r"|presented|proposed|reported|suggested|thanked|noted|raised|showed|mentioned"
-    r"|shared|announced|welcomed|introduced|reviewed"
+    r"|shared|announced|welcomed|introduced|reviewed|offered|preferred|volunteered"
+    r"|recommended|commented|expressed|stressed|questioned|observed|demonstrated"
+    r"|discussed|summari[sz]ed|warned|argued|supported|clarified|inquired"
     r"|highlighted|emphasi[sz]ed|outlined|pointed out|walked through)\b"
 )
+_WELCOMED = re.compile(r"\bwelcomed ([A-ZÀ-Þ]\w+(?: [A-ZÀ-Þ]\w+)?)\b(?!['\u2019])")
 _ALL_PRESENT = re.compile(
     r"(?im)(?:(?P<label>^\W{,4}(?:present|attendees|attendance|participants)\W{1,6})"
     r"|^|[.,:(] ?)"
@@ -384,4 +388,5 @@ def find_names_at_top(text: str) -> list[str]:
 
 def find_speakers(text: str) -> list[str]:
     """Return the distinct names in phrases such as "Anna explained"."""
-    return [*dict.fromkeys(_SPEAKER.findall(text))]
+    subjects = (*_SPEAKER.findall(text), *_WELCOMED.findall(text))
+    return [*dict.fromkeys(name for each in subjects for name in each.split(" and "))]

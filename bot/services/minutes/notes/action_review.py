@@ -245,9 +245,10 @@ def _checklist(
 
 
 def _as_reported(report: Report) -> NotesItem:
+    is_relevant = report.is_convincing or report.progress.may_be_done
     return replace(
         report.action,
-        report=report.text,
+        report=report.text if is_relevant else "",
         selected=report.progress is Progress.DONE,
         is_untouched=report.progress is Progress.PROBABLY_DONE,
     )
