@@ -4,11 +4,18 @@ from datetime import timedelta
 
 from bot.domain.common.files.uploaded import UploadedFile
 from bot.domain.common.outbox import FILE, MessageKind, MessageState, OutboxMessage
+from bot.domain.common.typed_keys import TypedKey
 from bot.services.group.unit_of_work import UnitOfWork
 
 _UNSENT = (MessageState.PENDING, MessageState.CLAIMED)
 _REMOVAL = "removal"
 _UPDATE = "update"
+
+
+class _FileKey(TypedKey, template="upload:{file_id}:{purpose}:{minute}"):
+    file_id: int
+    purpose: str
+    minute: str
 
 
 def enqueue(
@@ -25,18 +32,20 @@ def enqueue_update(work: UnitOfWork, file: UploadedFile) -> None:
 
 def is_update(message: OutboxMessage) -> bool:
     """Whether a file is only out of date, rather than one that must be removed."""
-    return f":{_UPDATE}:" in message.key
+    key = _FileKey.match(message.key)
+    return key is not None and key.purpose == _UPDATE
 
 
 def _enqueue(
     work: UnitOfWork, file: UploadedFile, purpose: str, delay: timedelta
 ) -> None:
+    minute = f"{work.now:%Y%m%d%H%M}"
     work.enqueue(
         MessageKind.FILE_REMOVAL,
         file.id,
         # Not to its channel, or it would wait for as long as that is archived.
         to=f"{FILE}:{file.file_id}",
-        key=f"upload:{file.id}:{purpose}:{work.now:%Y%m%d%H%M}",
+        key=str(_FileKey(file_id=file.id, purpose=purpose, minute=minute)),
         due=work.now + delay,
     )
 
