@@ -272,3 +272,25 @@ def test_apology_before_the_announcement_is_left_out():
     )
 
     assert extract_practice(text).description == BODY
+
+
+@pytest.mark.parametrize(
+    "opening",
+    [
+        "here is our practice for the paper, sorry for delay. We",
+        "Sorry for the delay! We",
+        "Hi all, sorry it's late. we",
+    ],
+)
+def test_courtesies_in_the_first_paragraph_are_left_out(opening):
+    practice = extract_practice(f"{opening} lend tablets to care homes.")
+
+    assert practice.description == "We lend tablets to care homes."
+
+
+def test_title_is_what_the_authors_call_their_practice():
+    text = "One nurse tests each tool. We call it Pilot nurse. It works."
+
+    assert extract_practice(text).title == "Pilot nurse"
+    assert extract_practice(text).description == text
+    assert not extract_practice("We rent a portal. It is called Medix.").title

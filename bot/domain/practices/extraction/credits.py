@@ -49,9 +49,13 @@ _OUR_PRACTICE = (
 _SOMETHING_FROM_US = (
     rf"(?:something|here(?: is|.s)|an example|one)(?: \w+){{,12}} {_FROM_US}"
 )
+_APOLOGY = r"sorry (?:for (?:the )?(?:delay|late reply)|it(?: i|.)s (?:so )?late)"
+_OPENING_APOLOGY = re.compile(
+    rf"(?i)^(?:(?:hi|hello|dear) (?:all|everyone)[,!] )?{_APOLOGY}[.!] ++(?=\S)"
+)
 _WISH_TO_SHARE = re.compile(
     rf"(?i)^(?:(?:{_OUR_PRACTICE}|{_SOMETHING_FROM_US})(?: ?:| [-\u2013])"
-    rf"|(?!our){_OUR_PRACTICE}\.)\s++(?=\S)"
+    rf"|(?!our){_OUR_PRACTICE}(?:[,.] {_APOLOGY})?\.)\s++(?=\S)"
 )
 # Unlike a link or an address.
 _PLAIN_WORD = re.compile(r"[^\W\d_][\w'\u2019-]*[,:]?\s")
@@ -84,10 +88,10 @@ def split_covering_note(text: str) -> tuple[list[str], str]:
 
 def _without_wish(text: str) -> str:
     """Remove an opening such as "Here is our practice:"."""
-    text, wishes = _WISH_TO_SHARE.subn("", text)
-    if wishes and _PLAIN_WORD.match(text) and text.split()[0].islower():
-        return text[0].upper() + text[1:]
-    return text
+    rest = _WISH_TO_SHARE.sub("", _OPENING_APOLOGY.sub("", text))
+    if rest != text and _PLAIN_WORD.match(rest) and rest.split()[0].islower():
+        return rest[0].upper() + rest[1:]
+    return rest
 
 
 def split_credits(

@@ -52,6 +52,10 @@ _NAMED_PROJECT = re.compile(
     r"|(?:Das|Im|Le|El|Il|Het|O) (?:[Pp]ro[jgy]e[ck]?t+o?|[Pp]rogramm?[ae]?) "
     rf"(?P<after>{_NAME}|[\"“„«][^\"“”„«»]{{3,100}}[\"”“»])"
 )
+_CALLED = re.compile(
+    r"(?:^|\. )We call(?:ed)? (?:it|this) "
+    r"[\"'“„«]?([A-ZÀ-Þ][\w-]*+(?: [\w-]++){0,3})[\"'”“»]?\.(?!\S)"
+)
 _RUN_IN_TITLE = re.compile(r"([A-ZÀ-Þ][\w-]+(?: [\w()-]{2,}){1,3})\. (?=[A-ZÀ-Þ])")
 # A plural before the last word is more often a subject: "Nurses call patients".
 _VERB_OR_PERSON = re.compile(
@@ -74,6 +78,8 @@ def split_title(sections: Sequence[TextSection]) -> tuple[str, list[TextSection]
             remainder = rest if _bare(line) == title else sections[index]
             return title, [*sections[:index], remainder, *sections[index + 1 :]]
     opening = next((section.body for section in sections if section.body), "")
+    if called := _CALLED.search(opening[:_MAX_LINE_LENGTH]):
+        return _title(called[1]), [*sections]
     match = _NAMED_PROJECT.match(opening)
     return _title(match["before"] or match["after"]) if match else "", [*sections]
 
