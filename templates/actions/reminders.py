@@ -160,10 +160,10 @@ def carried_over(actions: EscalatedActions) -> Post:
 
 def to_assign(actions: EscalatedActions) -> Post:
     """Ask the chair or secretariat to reassign actions that have lost their owner."""
-    total = count(len(actions.actions), "open action needs", "open actions need")
+    total = count(len(actions.actions), "open action has", "open actions have")
     text = (
-        f":bust_in_silhouette: {total} a new owner because someone has left or "
-        "the clusters have changed."
+        ":bust_in_silhouette: Someone has left or the clusters have changed, and "
+        f"{total} no owner."
     )
     return _alert(
         text,

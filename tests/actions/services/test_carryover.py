@@ -154,8 +154,7 @@ def test_leaving_member_leaves_actions_unowned(group):
     posts = rendered(group, TO_ASSIGN)
     assert list(posts) == ["UCHAIR"]
     assert (
-        "1 open action needs a new owner because someone has left or the "
-        "clusters have changed."
+        "Someone has left or the clusters have changed, and 1 open action has no owner."
     ) in posts["UCHAIR"].text
     assert group.read(1).owner is None
     assert group.read(1).needs_owner
@@ -206,8 +205,7 @@ def test_action_unowned_after_merger_alerts_chair(group):
 
     assert group.read(1).owner is None
     assert (
-        "1 open action needs a new owner because someone has left or the "
-        "clusters have changed."
+        "Someone has left or the clusters have changed, and 1 open action has no owner."
     ) in rendered(group, TO_ASSIGN)["UCHAIR"].text
 
 
@@ -218,7 +216,7 @@ def test_deactivated_co_owner_does_not_make_cluster_action_unowned(group):
 
     members.apply_account_event(group.database, group.meeting.clock, event)
 
-    assert "1 open action needs" in rendered(group, TO_ASSIGN)["UCHAIR"].text
+    assert "1 open action has no owner" in rendered(group, TO_ASSIGN)["UCHAIR"].text
 
 
 def test_alert_offers_to_settle_all_copies(group):
