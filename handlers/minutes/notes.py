@@ -31,7 +31,7 @@ from bot.slack.posting import history
 from bot.slack.replies import reply_directly
 from bot.slack.router import AfterAck, Request, Router, SelectOptions
 from handlers.group.buttons import group_button
-from handlers.group.names import owner_names, plain_text
+from handlers.group.names import owner_names, plain_text, slack_names
 from templates.common import forms
 from templates.meetings import attendance as attendance_views
 from templates.meetings.cards import MeetingButton
@@ -354,9 +354,9 @@ def _submit_item(request: Request) -> AfterAck:
 
 def _change_meeting(request: Request) -> None:
     request, ref = draft_target(request)
-    request.open_modal(
-        notes.meeting_form(state_of(request, ref), sync_checkboxes(request, ref))
-    )
+    view = sync_checkboxes(request, ref)
+    names = slack_names(request) if view.guests else None
+    request.open_modal(notes.meeting_form(state_of(request, ref), view, names))
 
 
 def _submit_meeting(request: Request) -> AfterAck:

@@ -208,8 +208,13 @@ def matching_options(labels: Mapping[str, str], query: str) -> list[dict[str, An
     return list(islice(options, _MAX_SENTENCES))
 
 
-def meeting_form(state: NotesState, preview: NotesPreview) -> View:
-    """Ask which meeting the notes belong to, and who attended."""
+def meeting_form(
+    state: NotesState, preview: NotesPreview, names: Mapping[str, str] | None = None
+) -> View:
+    """Ask which meeting the notes belong to, and who attended.
+
+    ``names`` are the guests' names by Slack user id, which are not stored.
+    """
     draft = preview.draft
     meetings = {
         str(m.number): f"{m.ref}, {long_date(m.starts_local.date())}: {m.title}"
@@ -222,6 +227,9 @@ def meeting_form(state: NotesState, preview: NotesPreview) -> View:
     clusters = {key: preview.names.get(key, key) for key in keys}
     came = attendance.external_present
     guests = {**{key: preview.names.get(key, key) for key in came}, **preview.guests}
+    for key, user_id in preview.accounts.items():
+        if names and key in guests and user_id in names:
+            guests[key] = names[user_id]
     view = forms.modal(
         MEETING_FORM,
         state,

@@ -16,7 +16,7 @@ from templates.minutes.markdown import editable
 _NOTES = "\n## Notes\n\n"
 _TITLE_WORDS = """notes minutes meeting call recap summary agenda monthly
     of for the our from on"""
-_RECAP_HEADING = "summary"
+_RECAP_HEADINGS = ("summary", "quick recap")
 _ROLL = rf"\W*(?:{vocabulary.PRESENT}|{vocabulary.ABSENT})\W*:\W*\w.*"
 # What only made sense in the agenda from which the notes were copied.
 _FROM_AGENDA = re.compile(
@@ -62,7 +62,9 @@ def with_layout(text: str, meeting: Meeting) -> str:
         head = head.replace(listed, f"{listed}\n\n{names}", 1)
     if "\n##" not in notes:
         agenda = {item.title.casefold() for item in meeting.agenda}
-        lines = [*_with_headings(lines, {*agenda, *OTHER_BUSINESS, _RECAP_HEADING})]
+        titles = {*agenda, *OTHER_BUSINESS, *_RECAP_HEADINGS}
+        # The very first line may be a title, but one below the attendance is not.
+        lines = [*_with_headings(["", *lines] if roll else lines, titles)]
     notes = re.sub(r" *\n{2,}", "\n\n", "\n".join(lines)).strip()
     notes = email_parts.capitalised(notes)
     return head + separator + notes if notes else head
@@ -125,5 +127,5 @@ def _is_heading(line: str, above: str, below: str, agenda: Collection[str]) -> b
         return True
     if _SENTENCE_END.search(above) and _BRIEF_TOPIC.fullmatch(title):
         return True
-    is_first = above.casefold() in {"", _RECAP_HEADING}
+    is_first = above.casefold() in {"", *_RECAP_HEADINGS}
     return below.startswith("- ") or bool(is_first and _SENTENCE_END.search(below))

@@ -29,7 +29,7 @@ LIMITS = {
         "whole meeting": 76,
         "done": 32,
         "task": 27,
-        "extra": 28,
+        "extra": 27,
         "decision": 23,
         "dropped": 11,
         "new date": 10,

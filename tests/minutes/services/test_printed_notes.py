@@ -287,3 +287,26 @@ def test_number_stays_with_its_sentence_before_an_erased_name(group):
     )
 
     assert "in Porto (D-1). […]" in group.printed(2)
+
+
+def test_wrapped_email_is_read_and_printed_in_whole_sentences(group):
+    notes = """Present: Anna
+
+White paper
+The second chapter is far too long for the readers that we have in mind and
+needs cutting.
+
+Actions:
+- Anna will send the shortened version of the second chapter to Professor
+Quince by 20 March.
+"""
+
+    text = printed(group, notes)
+
+    assert "### White paper\n\nThe second chapter" in text
+    assert "in mind and needs cutting." in text
+    assert "to Professor Quince by 20 March. (A-2)" in text
+
+
+def test_zoom_recap_begins_with_a_heading(group):
+    assert "### Quick recap\n" in printed(group, "Quick recap\n\nIt rained.")

@@ -6,6 +6,7 @@ import pytest
 
 from bot.services.overview import privacy
 from templates.minutes import printing
+from templates.minutes.notes import NotesState, meeting_form
 
 from support.databases import stored
 from support.meetings.monthly_minutes import after_first_minutes, owner_of, table, write
@@ -125,3 +126,15 @@ def test_newcomer_is_not_printed_after_a_handover(group, monkeypatch):
 
     assert "| Pay the bill | Jo Doe |" in group.printed(2)
     assert "| Pay the bill | Lisbon Health Cluster |" in group.printed(4)
+
+
+def test_guest_who_speaks_is_expected_and_named_in_the_form(group):
+    guest = {"role": "external", "cluster_id": None, "expires_on": date(2028, 1, 1)}
+    stored.update(group.database, "membership", guest, role="member")
+    key = "T0PLAYGROUND.UOTHER"
+
+    view = group.preview(2, "Piet asked about the budget.")
+
+    assert view.draft.expected.external_present == (key,)
+    state = NotesState(token=view.draft.token)
+    assert "Piet Sousa" in str(meeting_form(state, view, NAMES).to_dict())

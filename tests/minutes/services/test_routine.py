@@ -867,3 +867,39 @@ def test_comment_that_work_has_not_started_raises_no_question(group):
     preview = shown(group.preview(2, filled_in(group, "", "not started")))
 
     assert "Is this finished?" not in preview
+
+
+def test_thanks_to_a_list_of_people_state_who_came(group):
+    notes = "Thank you for joining today (Anna, Piet and myself). It rained."
+
+    assert group.preview(2, notes).draft.attendance.present == ("ee", "pt")
+
+
+@pytest.mark.parametrize(
+    "notes",
+    [
+        "Good to see Anna and Piet today.",
+        "Piet offered to host the workshop in June, but no decision was taken.",
+    ],
+)
+def test_saving_suggests_no_task_for_a_courtesy_or_an_open_offer(group, notes):
+    draft = group.preview(2, notes).draft
+
+    assert not draft.overlooked
+    assert not any(item.selected for item in draft.items)
+
+
+def test_it_in_a_decision_keeps_the_sentence_before_it(group):
+    notes = "## White paper\n\nThe second chapter is too long. We agreed to cut it."
+
+    [decision] = group.preview(2, notes).draft.items
+
+    assert decision.text == "The second chapter is too long. We agreed to cut it"
+
+
+def test_recap_keeps_the_label_of_a_task_with_a_pronoun(group):
+    notes = "Follow-up tasks:\n- Hospital Pilot: Test it with two hospitals. (Piet)"
+
+    [action] = group.preview(2, notes).draft.items
+
+    assert action.text == "Hospital Pilot: Test it with two hospitals"

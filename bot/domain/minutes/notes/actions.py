@@ -366,7 +366,8 @@ def _without_label(text: str) -> str:
     # Teams makes up a label for each task, such as "Survey Launch" or "Survey launch".
     is_title = label.istitle() or (label[:1].isupper() and label.count(" ") == 1)
     is_recap = is_title and label.replace(" ", "").isalpha() and task[:1].isupper()
-    if is_recap and keywords(label) & keywords(task):
+    is_complete = not re.match(r"\w+ (?:it|them)\b", task)
+    if is_recap and is_complete and keywords(label) & keywords(task):
         return task
     words = set(name_words(label))
     is_repeated = starts_with_verb(task) and words and words <= set(name_words(task))

@@ -487,8 +487,11 @@ class DecisionCollector:
         """Put its context before a decision like "Agreed on 17 June"."""
         if not mentions(_LACKS_SUBJECT, decision):
             return decision
+        # "It" is more often in the sentence before than in the heading.
+        is_explained = mentions("it|them", decision) and not self._is_new_paragraph
         # Further down, the subject may have changed without a recognisable heading.
-        if self._agenda_item and self._paragraphs <= _HEADING_AND_PARAGRAPH:
+        is_near_heading = self._paragraphs <= _HEADING_AND_PARAGRAPH
+        if self._agenda_item and is_near_heading and not is_explained:
             return f"{self._agenda_item}: {decision}"
         return _joined(*self._context[-1:], decision)
 

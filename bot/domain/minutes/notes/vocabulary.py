@@ -397,4 +397,4 @@ NOT_NAMES = VERBS | _set("""a an the this that these those there it its we i you
     agreement decision suggestion needed taken plan list log here thanks welcome tbd tbc
     pr ai asap monday tuesday wednesday thursday friday il elle nous ce cela le la les
     un une es wir ich der die das ein eine bitte wij het de een er el los las se
-    adjourned waiting decided agreed resolved""")
+    adjourned waiting decided agreed resolved good nice great lovely happy glad""")

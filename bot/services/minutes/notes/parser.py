@@ -40,10 +40,11 @@ from bot.domain.minutes.notes.template.places import (
     introduction,
     is_printed,
 )
+from bot.domain.minutes.notes.wrapping import unwrap_lines
 from bot.domain.minutes.resending import unless_edited
 from bot.domain.minutes.text import join
 from bot.domain.minutes.wordings import WITHDRAWAL_MARK
-from bot.sandbox import run
+from bot.sandbox import run, run_on_text
 from bot.services.group import owners
 from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork
@@ -107,6 +108,8 @@ def read(
         InvalidInputError: The text is empty or too long.
     """
     text = clean_with_tabs(text).strip()
+    if len(text) <= MAX_NOTES:
+        text = run_on_text(unwrap_lines, text)
     draft = _read_text(work, text, names, held, part)
     is_old = erased.may_predate_erasure(work, text, draft.held_on)
     redacted = erased.redact(work, text, names, is_old=is_old)

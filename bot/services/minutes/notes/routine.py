@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Container
 from dataclasses import replace
 
-from bot.domain.common.permissions import Permission
+from bot.domain.common.permissions import Permission, Role
 from bot.domain.meetings import Attendance, Meeting, MinutesStatus
 from bot.domain.minutes import reports
 from bot.domain.minutes.answers import WHO_CAME, UnclearRow
@@ -64,7 +64,10 @@ def _with_attendance(
         return draft
     replies = attendance.expected(work, meeting) if meeting else Attendance()
     text = draft.searched_text
-    implied = Attendance(present=_implied_clusters(work, text, names))
+    implied = Attendance(
+        present=_implied_clusters(work, text, names),
+        external_present=_implied_guests(work, text, names),
+    )
     replies = merge_attendance(replies, old=Attendance(), new=implied)
     own = work.directory().clusters.get(work.caller.actor.cluster_id or 0)
     # Chairs seldom accept their own invitations.
@@ -123,11 +126,28 @@ def _implied_clusters(
     """Return the clusters that "everyone was there" means, or else those named."""
     exceptions = find_all_present(text)
     if exceptions is None:
-        written = [*find_names_at_top(text), *find_speakers(text)]
-        found = _owners_in_clusters(work, written, names)
+        found = _owners_in_clusters(work, _named_as_present(text), names)
         return tuple(dict.fromkeys(key for key, person in found if person))
     absent = {key for key, _ in _owners_in_clusters(work, exceptions, names)}
     return tuple(each.key for each in work.active_clusters() if each.key not in absent)
+
+
+def _implied_guests(
+    work: UserUnitOfWork, text: str, names: SlackNames
+) -> tuple[str, ...]:
+    """Return the keys of the guests who speak in the notes or are named at the top."""
+    guests = {m.person.id for m in work.roster() if m.membership.role is Role.EXTERNAL}
+    if not guests:
+        return ()
+    index = owners.index_of(work, names)
+    found = (index.resolve(name).owner for name in _named_as_present(text))
+    people = (each.person.id for each in found if each and each.person)
+    keys = work.directory().people
+    return tuple(keys[person] for person in dict.fromkeys(people) if person in guests)
+
+
+def _named_as_present(text: str) -> list[str]:
+    return [*find_names_at_top(text), *find_speakers(text)]
 
 
 def _owners_in_clusters(
@@ -215,6 +235,6 @@ def _is_suggested(item: NotesItem) -> bool:
         for ref in mentioned_approvals(f"{item.agenda_item}\n{item.text}")
     )
     is_old = item.is_review and (is_report(item) or not item.owners)
-    is_unsettled = item.is_decision and decides_nothing_now(item.text)
+    is_unsettled = decides_nothing_now(item.text)
     is_remark = is_old or is_unsettled or mentions(NEXT_DATE, item.text)
     return is_open and not (is_ruled_out or is_remark or is_approval)
