@@ -903,3 +903,12 @@ def test_recap_keeps_the_label_of_a_task_with_a_pronoun(group):
     [action] = group.preview(2, notes).draft.items
 
     assert action.text == "Hospital Pilot: Test it with two hospitals"
+
+
+@pytest.mark.parametrize("label", ["PS:", "P.S.", "NB:"])
+def test_decision_in_a_postscript_loses_that_label(group, label):
+    notes = f"It rained.\n\n{label} we agreed to print 200 copies."
+
+    [decision] = group.preview(2, notes).draft.items
+
+    assert decision.text == "We agreed to print 200 copies"

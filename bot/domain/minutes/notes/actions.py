@@ -58,6 +58,8 @@ _BY_NEXT_MEETING = re.compile(
 )
 _DEPENDENT = f"{vocabulary.REFERS_BACK}|{signals.CHANGE}|{vocabulary.HEDGE}|latest"
 _OPENS_REMARK = vocabulary.NOT_NAMES - vocabulary.ARTICLES
+# Before anything but "we", these letters may be someone's initials.
+_POSTSCRIPT = re.compile(r"^(?:PS|P\.S\.|NB):? (?=[Ww]e )")
 _MAX_CLAUSES = 12
 _DASH = re.compile(
     r" (?:[-\u2013\u2014|→]|--?>|=>|--) |(?<=[.:,]) (?=[@A-Z])| (?=@\S+$)"
@@ -328,6 +330,7 @@ def is_reported_done(text: str) -> bool:
 def as_sentence(text: str) -> str:
     """Strip stray punctuation from the text and capitalise it."""
     text = strip_edges(text[:MAX_ITEM_LENGTH]).removesuffix(".")
+    text = _POSTSCRIPT.sub("", text)
     first = text.partition(" ")[0].removesuffix(",")
     return text[0].upper() + text[1:] if first.isalpha() and first.islower() else text
 
