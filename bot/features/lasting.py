@@ -53,7 +53,7 @@ _REASSIGNED = "What was listed here is no longer assigned to you."
 _DUE = Lasting(subjects.due_actions, outcome=_REASSIGNED, is_list=True)
 _OFFER = Lasting(
     by_id("action"),
-    outcome="This action is no longer for you.",
+    outcome="This action has been closed or reassigned.",
     is_list=True,
     is_public=True,
 )

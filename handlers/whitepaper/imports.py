@@ -8,6 +8,7 @@ from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.files.content import ContentKind, require_size
 from bot.domain.common.permissions import Permission
 from bot.domain.whitepaper.paper_import.conflicts import ConflictView
+from bot.domain.whitepaper.paper_import.pasted_outlines import refuse_outline
 from bot.domain.whitepaper.paper_import.tracking import KnownNames
 from bot.services.whitepaper.paper_import import commands as paper_imports
 from bot.services.whitepaper.paper_import import suggestions as import_suggestions
@@ -100,6 +101,8 @@ def _submit_file(request: Request) -> None:
 def _preview_file(request: Request, file: SharedFile) -> None:
     """Preview what an edited draft or an existing paper would change."""
     _require_may_upload(request)
+    if not file.name:
+        refuse_outline(file.data.decode(errors="replace"))
     may_import = _may_import(request)
     upload = paper_uploads.read_upload(
         request.deps.db,

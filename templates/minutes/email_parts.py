@@ -4,6 +4,7 @@ import html
 import re
 from calendar import day_name, month_name
 from collections.abc import Collection
+from datetime import date
 
 from bot.domain.common.folding import fold_aligned
 from bot.domain.common.personal_data.contact_details import contact_details
@@ -42,21 +43,25 @@ _POLITE_WORDS = frozenset(
     lovely many me meeting merry minutes missed month my new next nice notes of on our
     please productive promised quick relaxing rest s see seeing short shout some
     something soon sorry summary summer thank thanks the these this time to today week
-    weekend welcome who wish wishing wonderful year yesterday you your""".split()
+    weekend welcome who wish wishing wonderful year yesterday you your
+    morning afternoon""".split()
 )
 _POLITE_PHRASE = any_of(r"""^(?:many )?thanks?, ^here(?: are| is|.s), please find,
     ^(?:sorry|apologies) for (?:the |my )?(?:delay|late), (?:below|attached)(?=\W*$),
     (?:let me know|shout) if i, corrections (?:are )?welcome, wish(?:ing)? you,
     ^(?:enjoy|happy|merry|see you), ^have a (?:nice|good|great|lovely|relaxing),
-    ^looking forward""")
+    ^looking forward, ^(?:quick|short|brief|my) notes""")
 _NAME = re.compile(r"[A-ZÀ-Þ][^\W\d]+(?: [A-ZÀ-Þ][^\W\d]+)? *")
 
 
-def without_frame(notes: str) -> str:
-    """Remove an email's subject, its signature and a short message that it quotes."""
+def without_frame(notes: str, next_day: date | None = None) -> str:
+    """Remove an email's subject, its signature and a short message that it quotes.
+
+    The minutes state ``next_day`` anyway, so "See you on" that day is only a farewell.
+    """
     notes = _without_quoted_mail(notes)
     notes = _BELOW_DASHES.sub(lambda block: _statements_in(block[1]), notes)
-    return _without_farewell(without_signature(_SUBJECT.sub("", notes)))
+    return _without_farewell(without_signature(_SUBJECT.sub("", notes)), next_day)
 
 
 def is_courtesy(line: str, known: Collection[str] = ()) -> bool:
@@ -86,13 +91,14 @@ def _is_polite(sentence: str, known: Collection[str]) -> bool:
     return words <= _POLITE_WORDS and vocabulary.mentions(_POLITE_PHRASE, sentence)
 
 
-def _without_farewell(notes: str) -> str:
+def _without_farewell(notes: str, next_day: date | None) -> str:
     """Remove closing lines such as "Have a nice summer!", and a name below them."""
     lines = notes.rstrip().split("\n")
     end = len(lines) - bool(_NAME.fullmatch(lines[-1]))
+    announced = f" on {next_day:%-d %B}" if next_day else ""
     kept = notes
     for at in reversed(range(end)):
-        if is_courtesy(lines[at]):
+        if is_courtesy(lines[at].replace(announced, "")):
             kept = "\n".join(lines[:at]).rstrip() + "\n"
         elif lines[at].strip():
             break

@@ -3,6 +3,7 @@
 import html
 import re
 from collections.abc import Collection, Iterator
+from datetime import date
 
 from bot.domain.common.folding import fold_aligned
 from bot.domain.meetings import Meeting
@@ -17,6 +18,7 @@ _NOTES = "\n## Notes\n\n"
 _TITLE_WORDS = """notes minutes meeting call recap summary agenda monthly
     of for the our from on"""
 _RECAP_HEADINGS = ("summary", "quick recap")
+_LIST_HEADINGS = ("actions", "action items", "next steps", "decisions")
 _ROLL = rf"\W*(?:{vocabulary.PRESENT}|{vocabulary.ABSENT})\W*:\W*\w.*"
 # What only made sense in the agenda from which the notes were copied.
 _FROM_AGENDA = re.compile(
@@ -37,14 +39,14 @@ _SENTENCE_END = re.compile(r"\.(?: \([AD]-\d[^()]*\))?$")
 _BRIEF_TOPIC = re.compile(r"[A-Z]\w+(?: \w+)?(?<!ed)(?<!done)(?<! ok)")
 
 
-def with_layout(text: str, meeting: Meeting) -> str:
+def with_layout(text: str, meeting: Meeting, next_day: date | None = None) -> str:
     """Drop a title, greeting and signature, move attendance up, and mark headings."""
     if _NOTES not in text:
-        return _without_own_title(text, meeting)
+        return _without_own_title(text, meeting, next_day)
     head, separator, notes = text.partition(_NOTES)
     attendance = attendance_of(head + separator)
     known = _title_words(head, meeting)
-    notes = email_parts.without_frame(_FROM_AGENDA.sub("", notes))
+    notes = email_parts.without_frame(_FROM_AGENDA.sub("", notes), next_day)
     lines = notes.split("\n")
     roll = []
     while lines:
@@ -62,7 +64,7 @@ def with_layout(text: str, meeting: Meeting) -> str:
         head = head.replace(listed, f"{listed}\n\n{names}", 1)
     if "\n##" not in notes:
         agenda = {item.title.casefold() for item in meeting.agenda}
-        titles = {*agenda, *OTHER_BUSINESS, *_RECAP_HEADINGS}
+        titles = {*agenda, *OTHER_BUSINESS, *_RECAP_HEADINGS, *_LIST_HEADINGS}
         # The very first line may be a title, but one below the attendance is not.
         lines = [*_with_headings(["", *lines] if roll else lines, titles)]
     notes = re.sub(r" *\n{2,}", "\n\n", "\n".join(lines)).strip()
@@ -70,7 +72,7 @@ def with_layout(text: str, meeting: Meeting) -> str:
     return head + separator + notes if notes else head
 
 
-def _without_own_title(text: str, meeting: Meeting) -> str:
+def _without_own_title(text: str, meeting: Meeting, next_day: date | None) -> str:
     """Lay out notes that have headings, if the first only names the meeting."""
     for title in _HEADING_AND_LINE.finditer(text):
         head = text[: title.start()]
@@ -83,7 +85,7 @@ def _without_own_title(text: str, meeting: Meeting) -> str:
             notes = text[title.start(2) :]
             if "\n## " not in notes:
                 notes = re.sub(r"(?m)^#(?=##)", "", notes)
-            laid_out = with_layout(head + _NOTES + notes, meeting)
+            laid_out = with_layout(head + _NOTES + notes, meeting, next_day)
             return laid_out.replace(f"{_NOTES}## ", "\n## ")
     return email_parts.without_signature(text)
 

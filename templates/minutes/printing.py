@@ -128,7 +128,7 @@ def for_reading(record: MinutesSource) -> str:
     day = record.meeting.starts_local.date()
     entries = read_entries(body)
     rows = [_with_listed_owner(row, entries) for row in record.action_table]
-    printed = with_layout(printable(text), record.meeting)
+    printed = with_layout(printable(text), record.meeting, record.next_meeting)
     printed = _without_named_guests(printed, record)
     parts = [
         _ONLY_REFERENCE.sub("", _ONLY_APOLOGIES.sub(places.ATTENDANCE, printed)),
@@ -187,6 +187,7 @@ def _with_listed_owner(row: ActionRow, entries: Mapping[str, Entry]) -> ActionRo
 def _with_remarks(attendance: str, remarks: str) -> str:
     """Put each remark after its cluster, and any other lines below the list."""
     others = []
+    visitors = []
     known = {"", *attendance.split("\n")}
     for paragraph in remarks.split("\n\n"):
         line = "\n".join(each for each in paragraph.split("\n") if each not in known)
@@ -201,8 +202,12 @@ def _with_remarks(attendance: str, remarks: str) -> str:
             attendance = (
                 f"{attendance[: listed.end()]} ({words}){attendance[listed.end() :]}"
             )
+        elif remark == "present":
+            visitors.append(name)
         else:
-            others.append(f"Also present: {name}." if remark == "present" else line)
+            others.append(line)
+    if visitors:
+        others.insert(0, f"Also present: {'; '.join(visitors)}.")
     return f"\n{join([attendance, *others])}\n"
 
 

@@ -104,7 +104,8 @@ def read_agenda(text: str) -> WrittenAgenda:
         raise file_error(_NO_ITEMS)
     head = lines[: starts[0]]
     omitted = [struck.strip("~") for struck in _STRUCK.findall(text)]
-    omitted += [line.text for line in head] + rest
+    titles = [line.text for line in head if line.text.lower().strip(":") != "agenda"]
+    omitted += titles + rest
     items: list[AgendaItem] = []
     seen: set[str] = set()
     for topic, item in zip(topics, _items(topics), strict=True):

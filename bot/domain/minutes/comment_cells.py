@@ -22,6 +22,7 @@ _NO_DEADLINE = re.compile(
 )
 _UNTIL_NEXT_MEETING = "(?:to|until|till|by|before) (?:the )?next (?:meeting|time|call)"
 _SPACED_DATE = re.compile(r"\b(\d\d?\.) (\d\d?\.)")
+_GIVER = re.compile(r"\bover (?:\w+ ){,5}?from (\w+)|(\w+) (?:will hand|hands|handed) ")
 _MAX_WORDS = 60
 _SHORT_WORD = 3
 _MAX_DATE_WORDS = 4
@@ -46,7 +47,11 @@ def with_hints(
     known |= {history.cluster_of.get(key, "") for key in known}
     # Beside an action for all clusters, a name says who has finished.
     keys = [*map(key_of, () if item.is_copy else _possible_owners(item))]
-    owners = [key for key in keys if key and key not in known][:1]
+    givers = {key_of(a or b) for a, b in _GIVER.findall(item.comment)} - {""}
+    # Someone who doesn't have the action can only be handing over other work.
+    is_own = all(known & {key, history.cluster_of.get(key)} - {""} for key in givers)
+    takers = keys if is_own or not known else []
+    owners = [key for key in takers if key and key not in known][:1]
     staying = [key for key in item.outcome.owners if key not in keys]
     if owners and len(staying) < len(item.outcome.owners):  # "takes over from Clara"
         owners += staying

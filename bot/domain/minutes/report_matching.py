@@ -8,7 +8,7 @@ from bot.domain.minutes.drafts import NotesItem
 from bot.domain.minutes.notes.vocabulary import mentions
 from bot.domain.minutes.report_items import verb_of
 from bot.domain.minutes.report_passages import Passage, Sentence
-from bot.domain.minutes.task_words import main_stems, overlaps, stems
+from bot.domain.minutes.task_words import main_stems, names_other_part, overlaps, stems
 
 # Points of evidence. Any other word, the owner and a place in a review give one each.
 _MAIN_WORD = 2
@@ -75,6 +75,8 @@ def evidence_for(action: NotesItem, passage: Passage) -> int:
     nouns = (_AS_NOUN.format(stem=stem) for stem in verb & shared)
     has_noun = any(mentions(noun, first.text) for noun in nouns)
     if not (shared - verb or has_noun) or _has_other_topic(passage, action):
+        return 0
+    if names_other_part(first.text, action.outcome.text):
         return 0
     main = main_stems(action.outcome.text) - verb
     evidence = sum(_MAIN_WORD if word in main else 1 for word in shared)

@@ -1,12 +1,24 @@
 """Compare the words of a report with those of a task."""
 
 import re
+from collections import defaultdict
 
 from bot.domain.minutes.notes.duplicates import keywords
 from bot.domain.minutes.notes.people import starts_with_verb
+from bot.domain.minutes.notes.vocabulary import FILLERS, mentions
 
 PREPOSITION = re.compile(" (?:of|for|from|to|into|in|on|at|with|about) ")
 _INTRO = re.compile(r"(?i)\bintro\b")
+# A paper has several of each, and tells them apart by the word before or a number.
+_PART = "chapter|section|annex"
+_NAMED_PART = re.compile(
+    rf"(?i)\b(?:the|an?|our|his|her) (?:\w+ )??(\w+) ({_PART})\b"
+    rf"|\b({_PART}) (?:on (?:the )?([^\W\d]+)|(\d)\b(?![./]\d))"
+)
+_NO_NAME = (
+    r"^(?:first|next|last|new|short|long|whole|full|final|draft|own|joint"
+    r"|second|third|\w+ed)$"
+)
 
 
 def stems(text: str) -> set[str]:
@@ -32,6 +44,28 @@ def names_task(phrase: str, task: str) -> bool:
     """Whether a phrase has only a task's words, including its verb or its object."""
     words = stems(phrase)
     return words <= stems(task) and bool(words & main_stems(task))
+
+
+def names_other_part(sentence: str, task: str) -> bool:
+    """Whether a sentence has "the waste chapter", and a task "the energy chapter"."""
+    wanted = _named_parts(task)
+    # A number elsewhere in the sentence is more likely a day.
+    words = set(filter(str.isalpha, stems(sentence)))
+    return any(
+        names.isdisjoint(stems(task)) and wanted[kind].isdisjoint(words)
+        for kind, names in _named_parts(sentence).items()
+        if kind in wanted
+    )
+
+
+def _named_parts(text: str) -> dict[str, set[str]]:
+    """Return the stems that say which chapter, for example, a text means."""
+    parts = defaultdict[str, set[str]](set)
+    for before, kind, head, topic, number in _NAMED_PART.findall(text):
+        name = (before or topic).lower()
+        if number or not (name in FILLERS or mentions(_NO_NAME, name)):
+            parts[(kind or head).lower()] |= stems(name or number)
+    return parts
 
 
 def overlaps(first: set[str], second: set[str]) -> bool:

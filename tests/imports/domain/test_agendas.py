@@ -26,6 +26,10 @@ def test_layouts(text):
     assert [(item.title, item.minutes) for item in items] == [("Fees", 15), ("Fair", 0)]
 
 
+def test_heading_agenda_is_not_reported_as_left_out():
+    assert not read_agenda("Agenda:\n1. Fees\n2. Fair").omitted
+
+
 def test_every_line_is_kept_or_quoted():
     long = "Plans " * 30 + "end"
     text = f"Room 2\n1. Fees\na) Old\nb) New\nRead it.\n2. Fair (999 min)\n3. {long}"

@@ -191,3 +191,29 @@ def test_resent_notes_change_no_other_action(group):
     draft = group.preview(2, f"{PRESENT}It snowed.").draft
 
     assert (draft.items, draft.to_review) == ((), ())
+
+
+@pytest.mark.parametrize(
+    ("task", "report", "is_changed"),
+    [
+        ("Write the energy chapter", "The waste chapter is postponed to 3 May", False),
+        ("Write the chapter on energy", "Piet takes over the waste chapter", False),
+        ("Write chapter 3", "Chapter 4 is postponed to 3 May", False),
+        ("Write the chapter", "Anna takes over the chapter from Piet", False),
+        ("Write the chapter", "Zora hands over the chapter to Piet", False),
+        ("Write the chapter", "Piet takes over the chapter from Anna", True),
+        ("Write the chapter", "The waste chapter is postponed to 3 May", True),
+        ("Write the energy chapter", "The whole chapter is moved to 3 May", True),
+        ("Write the chapter on energy", "Piet takes over the energy chapter", True),
+    ],
+)
+def test_change_to_other_work_leaves_an_action_alone(
+    database, task, report, is_changed
+):
+    group = after_first_minutes(database, f"Action: Anna to {task.lower()}")
+    [before] = group.actions()
+
+    group.save(2, f"Present: Anna, Piet\n\n{report}")
+
+    after = group.actions()[0]
+    assert ((after.owner, after.due_on) != (before.owner, before.due_on)) is is_changed

@@ -108,7 +108,7 @@ def test_covering_remarks_are_not_printed(group, opening, ending):
     "line",
     [
         "Thanks to Jo for the slides.",
-        "See you on 12 March.",
+        "See you on 12 May.",
         "Apologies for the next meeting.",
         "Have a short call next week.",
         "The next meeting is in March.",
@@ -310,3 +310,19 @@ Quince by 20 March.
 
 def test_zoom_recap_begins_with_a_heading(group):
     assert "### Quick recap\n" in printed(group, "Quick recap\n\nIt rained.")
+
+
+@pytest.mark.parametrize(("day", "is_printed"), [("12 March", False), ("9 May", True)])
+def test_farewell_is_printed_only_if_its_date_is_news(group, day, is_printed):
+    opening = "Hi all,\n\nquick notes of this morning."
+
+    text = printed(
+        group, f"{opening}\n\nIt rained.\n\nThanks and see you on {day},\nZora"
+    )
+
+    assert "## Notes\n\nIt rained." in text
+    assert ("see you" in text) is is_printed
+
+
+def test_word_actions_above_unmarked_tasks_is_a_heading(group):
+    assert "### Actions\n" in printed(group, "It rained.\n\nActions\nPiet to pay")

@@ -138,3 +138,12 @@ def test_guest_who_speaks_is_expected_and_named_in_the_form(group):
     assert view.draft.expected.external_present == (key,)
     state = NotesState(token=view.draft.token)
     assert "Piet Sousa" in str(meeting_form(state, view, NAMES).to_dict())
+
+
+def test_other_attendees_share_a_line(group):
+    text = write(with_attendee(group, "Jo Doe"), "Lisbon", 2, "X")
+    row = next(line for line in text.split("\n") if "Jo Doe" in line)
+
+    group.save(2, text.replace(row, f"{row}\n{row.replace('Jo Doe', 'Bo Roe')}"))
+
+    assert "Also present: Jo Doe; Bo Roe." in group.printed(2)

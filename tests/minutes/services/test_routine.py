@@ -912,3 +912,58 @@ def test_decision_in_a_postscript_loses_that_label(group, label):
     [decision] = group.preview(2, notes).draft.items
 
     assert decision.text == "We agreed to print 200 copies"
+
+
+@pytest.mark.parametrize(
+    "absence",
+    ["Not able to join: Piet", "Couldn't make it: Piet", "Piet was unable to join."],
+)
+def test_being_unable_to_come_is_an_apology(group, absence):
+    draft = group.preview(2, f"Present: Anna\n{absence}").draft
+
+    assert draft.attendance.apologies == ("pt",)
+
+
+def test_small_group_may_begin_with_the_writer(group):
+    draft = group.preview(2, "Short call today, only me, Anna and Piet.").draft
+
+    assert draft.attendance.present == ("ee", "pt")
+
+
+def test_everyone_is_no_stranger(group):
+    assert not group.preview(2, "Present: everyone except Jo").draft.strangers
+
+
+@pytest.mark.parametrize(
+    ("before", "present"), [("Anna", ("ee",)), ("Anna, Lisbon", ("ee", "pt"))]
+)
+def test_everyone_includes_an_empty_cluster_only_if_it_came_last_time(
+    group, before, present
+):
+    group.save(2, f"Present: {before}")
+    stored.update(group.database, "membership", {"cluster_id": 1}, cluster_id=2)
+
+    assert group.preview(3, "Present: everyone").draft.attendance.present == present
+
+
+@pytest.mark.parametrize(
+    "news",
+    [
+        "Piet changes job and leaves the group in September",
+        "Anna starts a new job on 1 March",
+        "Anna will step down in June",
+        "Piet goes on parental leave in May",
+        "We vote in January.",
+        "We decide next time.",
+    ],
+)
+def test_personal_news_and_a_later_vote_are_no_items(group, news):
+    assert not group.preview(2, f"Present: Anna, Piet\n\n- {news}").draft.items
+
+
+def test_proposal_that_the_group_agreed_to_is_ticked(group):
+    notes = "Anna proposed a schedule and the group agreed to close on 31 October."
+
+    [decision] = group.preview(2, notes).draft.items
+
+    assert decision.selected

@@ -134,7 +134,8 @@ def _task_in(match: re.Match[str], *, is_plural: bool) -> str:
     if is_plural == verb.endswith("s"):
         return ""
     base = _THIRD_PERSON.sub(lambda ending: "y" if ending[0] == "ies" else "", verb)
-    return f"{base} {rest}"
+    task = f"{base} {rest}"
+    return "" if mentions(f"^{vocabulary.NOT_A_TASK}", task) else task
 
 
 def _is_labelled_task(text: str) -> bool:

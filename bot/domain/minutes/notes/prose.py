@@ -50,7 +50,7 @@ _IMPERSONAL = (
     r"|paper|draft|work plan)"
     r"(?: \S+){0,6}"
     r" (?:was|were) (?:\w+ and )?(?:approved|adopted|authorised)(?! by| at| in| last)"
-    rf"|(?:suggested|proposed) .{{1,200}}? and {vocabulary.GROUP} agreed(?=\.?$)"
+    rf"|(?:suggested|proposed) .{{1,200}}? and {vocabulary.GROUP} agreed(?=\.?$| to)"
     r"|(?:^|so )we(?:'ll| will)? go (?:for|with)"
     r"|(?:^|(?:^|so |, )we(?:'re| are) )going with(?!.* to )"
     r"|^from now on(?=,? (?:we|all|the|meetings)\b)"

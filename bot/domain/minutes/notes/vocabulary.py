@@ -90,9 +90,12 @@ PRESENT = _any("""attendees?, attendance, attending, attended, in attendance, ro
     deelnemers, asistentes, asisten, asistencia, participantes, guests?, observers,
     invitee?s?, gaste?, gasten, invitados, visitors, presentie(?:lijst)?, sederunt,
     anwesenheitsliste, assistai?ent, assistent, assistants""")
-ABSENT = _any("""absentees, app?ologies, regrets, excused, not present, not attending,
+COULD_NOT_COME = (
+    r"(?:(?:could|can) ?n.?.t|can.t|(?:un|not )able to) (?:attend|join|come|make it)"
+)
+ABSENT = _any(f"""absentees, app?ologies, regrets, excused, not present, not attending,
     not t?here(?= ?:|$), ^sorry(?= ?:|$),
-    not in attendance, (?:could not|did not|cannot|unable to) attend, absente?s?,
+    not in attendance, did not attend, {COULD_NOT_COME}, absente?s?,
     excusee?s?, abwesende?, nicht anwesend, entschuldigt, afwezig(?:en)?, afgemeld,
     verontschuldigd, verhinderd, ausentes, ausencias, excusad[oa]s, disculpas,
     apols,
@@ -112,12 +115,11 @@ NOT_A_ROLL = _any(r"""next, last, previous, will, to present, presente par, expe
     new, late(?:ness)?, absence of, workshop, event, survey, training, speakers?,
     candida\w+, elect(?:ed|ions?), nomin\w+, prochaine?, nachste[nr]?,
     volgende vergadering, proxima""")
-COULD_NOT_COME = r"(?:(?:could|can) ?n.?.t|can.t) (?:attend|join|come|make it)"
 # Someone who is only listed as away has sent no apologies.
 EXCUSED = r"(?<!without )(?<!no )(?<!no[nt] )(?<!nicht )" + _any(rf"""app?olog\w+,
     regrets, excus\w+, entschuldigte?, met \w+, m\.?k, afgemeld, justificad\w+,
     verontschuldigd, verhinderd, afmeldingen, disculpas, apols, sorry,
-    {COULD_NOT_COME}, unable to (?:attend|join|come|make it)""")
+    {COULD_NOT_COME}""")
 ATTENDANCE_FILLERS = _any("""list, view, of, the, meeting, members?, board, committee,
     voting, non-voting, others?, also, staff, directors, people, were, for, absence,
     received, from, with, online, in person, remote(?:ly)?, liste, des, etaient, sont,
@@ -168,9 +170,9 @@ ABSENT_WERE = _any("""apologies(?: for absence)?(?: were| ha(?:d|ve) been)?
     (?:(?:received|accepted|noted|given|and) ){0,3}from,
     (?:absent|excused) (?:were|was), etai(?:en)?t excusee?s?, entschuldigt
     (?:waren|war), afwezig (?:waren|was)""")
-WERE_ABSENT = _any("""(?:sent|sends?|gave) (?:his |her |their )?(?:apologies|regrets),
+WERE_ABSENT = _any(f"""(?:sent|sends?|gave) (?:his |her |their )?(?:apologies|regrets),
     (?:(?:were|was|are|is) )?(?:absent|excused),
-    (?:could not|couldn't) (?:attend|join|come|make it),
+    (?:(?:was|were) )?{COULD_NOT_COME},
     etai(?:en)?t excusee?s?, (?:waren|war) entschuldigt, (?:waren|was) afwezig""")
 MYSELF = _any("i, me, myself, moi, moi-meme, ich, ik, ikzelf, yo")
 HONORIFIC = _any("""mrs?, ms, miss, mx, drs?, prof(?:essor)?, rev(?:d|erend)?, sir,
@@ -332,6 +334,7 @@ LEFT_OPEN = _any("""(?:left|remains?|still) (?:open|unresolved|undecided),
     not (?:yet )?(?:been |to )?(?:decided?|agreed),
     we (?:still )?(?:could|did|have|can) ?n.?t (?:yet )?(?:agree|decide)d?,
     we (?:still )?(?:will|must|(?:have|need) to) (?:agree|decide),
+    ^we (?:vote|decide) (?:on it )?(?:(?:in(?! fav)|next) [a-z]+|later)(?=[.]?$),
     ^we(?: will|.ll) (?:(?:come back|return) to|revisit|discuss) (?:it|this|that)""")
 # Agreeing on these is not a decision for the group's register.
 # Unlike "the action plan" or "the task force".
@@ -355,6 +358,8 @@ REFERS_BACK = _any("""it, its, them, their, this, these, those, him, her, one, a
 NOT_A_TASK = _any("""(?:probably |also |unfortunately )?(?:be(?! responsible| in charge|
     (?!travell?ing|leaving|retiring|missing)[a-z]+ing)|not|no longer|miss|retire),
     (?:take|go on|have) (?:a |some |annual |parental )?(?:leave|holidays?|vacation),
+    change (?:jobs?|employers?), start (?:a|his|her) new job, step down,
+    (?:go on|return from) (?:[a-z]+ )?leave,
     leave (?:the|us|her|his), im urlaub, abwesend, op vakantie, afwezig, en
     (?:conges?|vacances), absente?, de vacaciones""")
 

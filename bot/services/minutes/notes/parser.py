@@ -12,7 +12,7 @@ from bot.domain.common.folding import letters_only
 from bot.domain.common.permissions import Role
 from bot.domain.common.personal_data.privacy import REDACTED
 from bot.domain.common.text import clean_with_tabs
-from bot.domain.group.owners import OwnerIndex
+from bot.domain.group.owners import OwnerIndex, means_everyone
 from bot.domain.meetings import Attendance, Meeting, MinutesStatus
 from bot.domain.minutes import MinutesVersion, corrections, edits, latest_version
 from bot.domain.minutes import drafts as minutes_drafts
@@ -477,7 +477,7 @@ def _attendance(
                 without_cluster.append(attendee.name)
             elif len(keys) == 1:
                 clusters += keys
-            elif not match.is_all:
+            elif not means_everyone(attendee.name):
                 unknown.append(attendee.name or attendee.organisation)
         return clusters, externals, unknown, without_cluster
 

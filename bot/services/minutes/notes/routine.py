@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Container
 from dataclasses import replace
+from datetime import date
 
 from bot.domain.common.permissions import Permission, Role
 from bot.domain.meetings import Attendance, Meeting, MinutesStatus
@@ -32,6 +33,7 @@ from bot.services.group.unit_of_work import UserUnitOfWork
 from bot.services.meetings import attendance
 from bot.services.minutes import approvals
 from bot.services.minutes.notes import action_review, revisions
+from bot.services.minutes.notes.parser import past_meetings
 from storage.meetings import records as meeting_rows
 from storage.minutes import records as minutes_rows
 
@@ -65,7 +67,7 @@ def _with_attendance(
     replies = attendance.expected(work, meeting) if meeting else Attendance()
     text = draft.searched_text
     implied = Attendance(
-        present=_implied_clusters(work, text, names),
+        present=_implied_clusters(work, draft, names),
         external_present=_implied_guests(work, text, names),
     )
     replies = merge_attendance(replies, old=Attendance(), new=implied)
@@ -121,15 +123,27 @@ def _cluster_sizes(work: UserUnitOfWork) -> Counter[str]:
 
 
 def _implied_clusters(
-    work: UserUnitOfWork, text: str, names: SlackNames
+    work: UserUnitOfWork, draft: NotesDraft, names: SlackNames
 ) -> tuple[str, ...]:
     """Return the clusters that "everyone was there" means, or else those named."""
+    text = draft.searched_text
     exceptions = find_all_present(text)
     if exceptions is None:
         found = _owners_in_clusters(work, _named_as_present(text), names)
         return tuple(dict.fromkeys(key for key, person in found if person))
     absent = {key for key, _ in _owners_in_clusters(work, exceptions, names)}
+    absent |= _dormant_clusters(work, draft.held_on)
     return tuple(each.key for each in work.active_clusters() if each.key not in absent)
+
+
+def _dormant_clusters(work: UserUnitOfWork, day: date) -> set[str]:
+    """Return the clusters that have no members and missed the meeting before a day."""
+    sizes = _cluster_sizes(work)
+    empty = {each.key for each in work.active_clusters() if not sizes[each.key]}
+    for meeting in past_meetings(work) if empty else ():
+        if meeting.starts_local.date() < day and meeting.attendance.present:
+            return empty.difference(meeting.attendance.present)
+    return set()
 
 
 def _implied_guests(

@@ -168,3 +168,12 @@ def test_inbox_lists_proposals_for_coming_meetings(slack, db, sig, meeting, chai
     chair.press(inbox, "Review agenda")
 
     slack.wait_until(lambda: messages_with(chair, "CSIG", "Proposed: *Fees*"))
+
+
+def test_outline_of_the_paper_is_not_imported_as_a_section(slack, chair):
+    text = "White paper outline\n1. Introduction\n2. Waste\n3. Recommendations"
+    question = send(slack, chair, text, "What is this?")
+
+    refusal = press(slack, chair, question, "looks like an outline", "Our white paper")
+
+    assert "/whitepaper outline" in str(refusal.blocks)

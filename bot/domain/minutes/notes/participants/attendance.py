@@ -84,7 +84,7 @@ _SENTENCES = (
             rf"(?:{_THEN_ABSENT})?\.?"
         ),
     ),
-    (NotesSection.PRESENT, rf"{_SMALL_GROUP}(.+,.+ and me)\)?\.?"),
+    (NotesSection.PRESENT, rf"{_SMALL_GROUP}(.+,.+ and me|me, .+)\)?\.?"),
     (NotesSection.PRESENT, r".{0,120}? with (.+) (?:present|in attendance)\.?"),
     (NotesSection.PRESENT, rf"{_AFTER_MEETING}((?:[^,;()]+, ){{2,}}[^;()]+).*"),
     (NotesSection.PRESENT, rf"{_AFTER_THANKS}([^,;()]+, [^;()]+)\).*"),
