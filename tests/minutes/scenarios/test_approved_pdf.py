@@ -4,11 +4,12 @@ from datetime import timedelta
 
 import pytest
 
+from bot.domain.common.outbox import MessageState
 from bot.services.group import members
 from bot.services.group.unit_of_work import UnitOfWork
 from bot.services.minutes import circulation, commands
 
-from support.clocks import Clock
+from support.clocks import Clock, has_due_messages, tick
 from support.databases import stored
 from support.groups import TEAM
 from support.meetings.notes_group import CHANNEL, FIRST, SECOND
@@ -40,18 +41,26 @@ def approve(group):
     commands.approve(group.db, group.clock, chair, number=1, revision=1)
 
 
+def finish_deliveries(group):
+    # Moving the clock while the worker uploads a file would let its claim expire.
+    unsent = MessageState.PENDING, MessageState.CLAIMED
+    tick(group.convenor)
+    group.slack.wait_until(lambda: not has_due_messages(group.convenor.deps, *unsent))
+    let_retries_run(group)
+
+
 def test_pdf_states_the_approval_until_it_is_undone(group, draft):
     group.advance_to(SECOND + timedelta(hours=2))
     group.save(group.paste("Present: Anna Tamm\n\nThe last minutes were approved."))
     saved = group.wait_for(group.chair, "I've approved the minutes of M-1")
-    let_retries_run(group)
+    finish_deliveries(group)
 
     assert "Approved on 12 January 2027" in words_of(posted_pdf(group))
     assert thread_of(posted_pdf(group)) == thread_of(draft)
 
     group.chair.press(saved, "Undo")
     group.wait_for(group.chair, "I've posted a correction")
-    let_retries_run(group)
+    finish_deliveries(group)
 
     assert "not yet approved" in words_of(posted_pdf(group))
 
