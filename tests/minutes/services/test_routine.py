@@ -943,7 +943,10 @@ def test_everyone_includes_an_empty_cluster_only_if_it_came_last_time(
     group.save(2, f"Present: {before}")
     stored.update(group.database, "membership", {"cluster_id": 1}, cluster_id=2)
 
-    assert group.preview(3, "Present: everyone").draft.attendance.present == present
+    draft = group.preview(3, "Present: everyone").draft
+
+    assert draft.expected.present == present
+    assert (WHO_CAME in draft.open_rows.values()) is ("pt" not in present)
 
 
 @pytest.mark.parametrize(

@@ -79,8 +79,11 @@ def _with_attendance(
         )
     excused = Attendance(present=stated.apologies)
     expected = merge_attendance(replies, old=excused, new=stated)
-    is_stated = opens_with_all_present(text, len(clusters)) and _are_whole_clusters(
-        work, find_all_present(text) or [], names
+    is_stated = (
+        opens_with_all_present(text, len(clusters))
+        and _are_whole_clusters(work, find_all_present(text) or [], names)
+        # Its people may attend without having joined in Slack.
+        and not _dormant_clusters(work, draft.held_on)
     )
     return replace(
         draft,
