@@ -66,7 +66,7 @@ _COMMENT_REQUEST = re.compile(
 )
 _OWN_CLUSTER = re.compile(
     r"(?i)(?:my|our) cluster is (?:called )?(?-i:[A-Z])"
-    r"|(?:.*\b(?:change|choose|select|set) my|change) cluster(?: to .+|\W*$)"
+    r"|(?:.*\b(?:add|change|choose|select|set) my|change) cluster(?: to .+|\W*$)"
     r"|I(?:.ve| have)? changed (?:jobs?|employers?), I(?:.m| am) now (?:with|at|in) "
     r"|(?=.*\bcluster\b).*\b(?:put|move) me (?:in|to|into)\b"
     rf"|I(?:.ve)? {CHANGED_CLUSTER}"

@@ -21,6 +21,8 @@ _ORDINAL = re.compile(
     r"(?:(?<!\b(?:to|of))(?<!\bover|\bonly) \d|^\d\d?(?:\.\d\d?)*"
     r"|\b(?i:ab|am|beim|bis|das|de[mnrs]|die|im|und|vom|zu[mr]) \d(?:\d|\d?\.\d))\Z"
 )
+# A number after its noun is no ordinal: "She read chapter 1. He didn't."
+_CARDINAL = re.compile(r" (?i:chapter|section|annex|page|version|phase|part) \d\Z")
 # These end a sentence only before a capital: "by 5 Oct. Anna", but not "Oct. 2026".
 _AMBIGUOUS = re.compile(
     r"(?:\b(?:no|art|etc|inc|ltd|al|rd|max|jan|feb|aug|sept?|oct|nov|dec)"
@@ -66,6 +68,8 @@ def _ends_sentence(end: re.Match[str], start: int) -> bool:
 
 def _is_within_sentence(stop: re.Match[str], before: str) -> bool:
     """Whether a full stop belongs to an abbreviation or an ordinal number."""
+    if _CARDINAL.search(before):
+        return not stop["next"].isupper()
     if _ORDINAL.search(before) or _DAY_AND_MONTH.match(stop.string, stop.start()):
         return True
     if _ABBREVIATION.search(before):

@@ -183,6 +183,8 @@ def _source_of(item: NotesItem, lines: dict[str, set[str]]) -> str:
     words = stems(f"{item.written} {_own_words(item)} {item.remark}")
     verbatim = [line for line in lines if _quotes(line, item)]
     similar = [line for line in lines if len(words & lines[line]) * 2 > len(words)]
+    if item.row is not None:  # a paragraph may share a table row's words by chance
+        similar = [line for line in similar if line in verbatim or item.is_mention]
     found = [line for line in lines if has_continuation(line, item)] or similar
     return max(
         found,

@@ -62,7 +62,9 @@ def own_cluster(work: UserUnitOfWork) -> ClusterCard:
     cluster_id = work.caller.actor.cluster_id
     if cluster_id is None:
         raise NotFoundError(
-            "Which cluster? Add its name, for example: /sig clusters edit Medtech."
+            "Which cluster? Add its name, for example: /sig clusters edit Medtech. To "
+            "select your own, use /sig members cluster.",
+            next_step="/sig members cluster",
         )
     return _card(work, cluster_rows.cluster(work.session, work.sig.id, cluster_id))
 

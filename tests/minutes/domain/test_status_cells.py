@@ -43,6 +43,7 @@ def outcome(number, cells):
         ("In hand", "open"),
         ("Discussed 25 May", "asked"),
         ("not yet", "open"),
+        ("not finished", "open"),
         ("waiting for an answer", "open"),
         ("Done?", "asked"),
         ("Done by Friday", "asked"),

@@ -217,3 +217,32 @@ def test_change_to_other_work_leaves_an_action_alone(
 
     after = group.actions()[0]
     assert ((after.owner, after.due_on) != (before.owner, before.due_on)) is is_changed
+
+
+@pytest.mark.parametrize(
+    "notes",
+    [
+        (
+            "Anna has reviewed chapter 1. Piet has delivered chapter 4.\n\n## To do\n\n"
+            "| What | Who | When |\n|--|--|--|\n| Review chapter 4 | Zora | 16 July |"
+        ),
+        "Anna has reviewed chapter 1. Piet has delivered chapter 4.",
+    ],
+)
+def test_finished_chapters_are_closed(database, notes):
+    tasks = "Action: Anna to review chapter 1\nAction: Piet to draft chapter 4"
+    group = after_first_minutes(database, tasks)
+
+    group.save(2, f"Present: Anna, Piet\n\n{notes}")
+
+    assert group.statuses()[:2] == ["done", "done"]
+
+
+def test_going_on_with_a_task_is_no_new_action(database):
+    group = after_first_minutes(database, "Action: Piet to draft chapter 3")
+    notes = "Present: Piet\n\nNext steps\nPiet will continue working on chapter 3."
+
+    draft = group.preview(2, notes).draft
+
+    assert not any(item.selected for item in draft.items)
+    assert not draft.overlooked

@@ -879,6 +879,7 @@ def test_thanks_to_a_list_of_people_state_who_came(group):
     "notes",
     [
         "Good to see Anna and Piet today.",
+        "Piet offered to chair the group next year, we vote in January.",
         "Piet offered to host the workshop in June, but no decision was taken.",
     ],
 )
@@ -916,7 +917,12 @@ def test_decision_in_a_postscript_loses_that_label(group, label):
 
 @pytest.mark.parametrize(
     "absence",
-    ["Not able to join: Piet", "Couldn't make it: Piet", "Piet was unable to join."],
+    [
+        "Not able to join: Piet",
+        "Couldn't make it: Piet",
+        "Piet was unable to join.",
+        "Anna noted that Piet was unable to attend.",
+    ],
 )
 def test_being_unable_to_come_is_an_apology(group, absence):
     draft = group.preview(2, f"Present: Anna\n{absence}").draft
@@ -958,6 +964,7 @@ def test_everyone_includes_an_empty_cluster_only_if_it_came_last_time(
         "Piet goes on parental leave in May",
         "We vote in January.",
         "We decide next time.",
+        "The chair is open, we vote in January.",
     ],
 )
 def test_personal_news_and_a_later_vote_are_no_items(group, news):

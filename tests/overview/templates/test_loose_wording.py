@@ -354,6 +354,7 @@ def test_single_change_or_remark_opens_no_series(text):
     [
         ("I moved to another cluster, I'm now with Cold Chain", "/sig members cluster"),
         ("I have switched to a different cluster", "/sig members cluster"),
+        ("how do I add my cluster?", "/sig members cluster"),
         ("Eva moved to another cluster, now Cold Chain", "/sig members change"),
         ("I want to change my cluster to Cold Chain", "/sig members cluster"),
         ("I changed jobs, I'm now with Cold Chain", "/sig members cluster"),

@@ -289,7 +289,8 @@ CARRIED_FORWARD = _any("""(?:to be )?(?:carr(?:y|ied)|brought|rolled)
     (?:over|forwards?), c/f(?:wd)?, reportee?(?!d), reconduite?, ubertragen,
     bleibt offen, blijft staan, doorgeschoven, se mantiene""")
 OPEN = _any(f"""new, open, re-?opened, ongoing, in progress, pending, continue[sd],
-    {CARRIED_FORWARD}, not (?:yet )?(?:done|started)(?: yet)?, en cours, offen,
+    {CARRIED_FORWARD}, not (?:yet )?(?:done|started|finished|completed)(?: yet)?,
+    en cours, offen,
     (?:(?:noch )?nicht|pas(?: encore)?|(?:nog )?niet|(?:aun )?no) {DONE},
     in arbeit, loopt, pendiente""")
 NOTHING = _any(r"""none(?: .*)?, n/?a, nil, tb[acd], nothing(?: .*)?, nobody, aucune?,
@@ -334,7 +335,8 @@ LEFT_OPEN = _any("""(?:left|remains?|still) (?:open|unresolved|undecided),
     not (?:yet )?(?:been |to )?(?:decided?|agreed),
     we (?:still )?(?:could|did|have|can) ?n.?t (?:yet )?(?:agree|decide)d?,
     we (?:still )?(?:will|must|(?:have|need) to) (?:agree|decide),
-    ^we (?:vote|decide) (?:on it )?(?:(?:in(?! fav)|next) [a-z]+|later)(?=[.]?$),
+    (?:^|(?<=[,] ))we (?:vote|decide) (?:on it )?(?:(?:in(?! fav)|next)
+    [a-z]+|later)(?=[.]?$),
     ^we(?: will|.ll) (?:(?:come back|return) to|revisit|discuss) (?:it|this|that)""")
 # Agreeing on these is not a decision for the group's register.
 # Unlike "the action plan" or "the task force".
@@ -359,7 +361,7 @@ NOT_A_TASK = _any("""(?:probably |also |unfortunately )?(?:be(?! responsible| in
     (?!travell?ing|leaving|retiring|missing)[a-z]+ing)|not|no longer|miss|retire),
     (?:take|go on|have) (?:a |some |annual |parental )?(?:leave|holidays?|vacation),
     change (?:jobs?|employers?), start (?:a|his|her) new job, step down,
-    (?:go on|return from) (?:[a-z]+ )?leave,
+    (?:go on|return from) (?:[a-z]+ )?leave, continue (?:working|to work) on,
     leave (?:the|us|her|his), im urlaub, abwesend, op vakantie, afwezig, en
     (?:conges?|vacances), absente?, de vacaciones""")
 

@@ -25,7 +25,7 @@ from bot.domain.minutes.notes.prose import (
     find_speakers,
     opens_with_all_present,
 )
-from bot.domain.minutes.notes.vocabulary import mentions
+from bot.domain.minutes.notes.vocabulary import NOT_A_TASK, mentions
 from bot.domain.minutes.report_items import is_report
 from bot.services.group import owners
 from bot.services.group.owners import SlackNames
@@ -253,5 +253,6 @@ def _is_suggested(item: NotesItem) -> bool:
     )
     is_old = item.is_review and (is_report(item) or not item.owners)
     is_unsettled = decides_nothing_now(item.text)
-    is_remark = is_old or is_unsettled or mentions(NEXT_DATE, item.text)
+    is_news = not item.is_decision and mentions(f"^{NOT_A_TASK}", item.text)
+    is_remark = is_old or is_unsettled or is_news or mentions(NEXT_DATE, item.text)
     return is_open and not (is_ruled_out or is_remark or is_approval)

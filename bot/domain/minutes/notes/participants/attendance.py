@@ -63,7 +63,7 @@ _VERB = (
     rf"|\b[A-ZÀ-Þ]\w* (?!(?:{_JOINS_NAMES})\b)[a-z]"
 )
 _EARLIER_CLAUSE = re.compile(rf"^.*(?:{_VERB})(?![^()]*\)).*?{_NEXT_CLAUSE}")
-_NAMES_THEN_ABSENT = rf"(?:.+; )?(.+?) {_WERE_ABSENT}\.?"
+_NAMES_THEN_ABSENT = rf"(?:.+; |.+ (?:noted|said) that )?(.+?) {_WERE_ABSENT}\.?"
 _WHEN = r"(?: today| yesterday| on [\w ]{3,20})?"
 _AFTER_MEETING = rf".{{0,80}} (?:meeting|call){_WHEN} \("
 _AFTER_THANKS = rf".{{0,20}}thank.{{0,20}} for (?:joining|coming|attending){_WHEN} \("
