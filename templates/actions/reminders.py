@@ -160,13 +160,9 @@ def carried_over(actions: EscalatedActions) -> Post:
 
 def to_assign(actions: EscalatedActions) -> Post:
     """Ask the chair or secretariat to reassign actions that have lost their owner."""
-    total = count(len(actions.actions), "open action has", "open actions have")
-    text = (
-        ":bust_in_silhouette: Someone has left or the clusters have changed, and "
-        f"{total} no owner."
-    )
+    total = count(len(actions.actions), "open action needs", "open actions need")
     return _alert(
-        text,
+        f":bust_in_silhouette: {total} an owner.",
         actions,
         action_formatting.ASSIGN,
         action_formatting.CANCEL,

@@ -33,7 +33,7 @@ def test_chair_gets_one_message_when_an_owner_leaves(group):
     posted = [output for output in event.outputs if output.kind == "message"]
     (message,) = [output for output in posted if output.reader is group.chair]
     assert "has left *Digital Health SIG*" in message.text
-    assert "1 open action needs a new owner" in message.text
+    assert "1 open action needs an owner" in message.text
 
 
 def test_reply_to_a_button_does_not_replace_a_combined_message(group):

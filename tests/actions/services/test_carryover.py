@@ -153,9 +153,7 @@ def test_leaving_member_leaves_actions_unowned(group):
 
     posts = rendered(group, TO_ASSIGN)
     assert list(posts) == ["UCHAIR"]
-    assert (
-        "Someone has left or the clusters have changed, and 1 open action has no owner."
-    ) in posts["UCHAIR"].text
+    assert "1 open action needs an owner." in posts["UCHAIR"].text
     assert group.read(1).owner is None
     assert group.read(1).needs_owner
 
@@ -204,9 +202,7 @@ def test_action_unowned_after_merger_alerts_chair(group):
     group.do(mergers.commit, "chair", plan=plan, nonce="once", digest=preview.digest)
 
     assert group.read(1).owner is None
-    assert (
-        "Someone has left or the clusters have changed, and 1 open action has no owner."
-    ) in rendered(group, TO_ASSIGN)["UCHAIR"].text
+    assert "1 open action needs an owner." in rendered(group, TO_ASSIGN)["UCHAIR"].text
 
 
 def test_deactivated_co_owner_does_not_make_cluster_action_unowned(group):
@@ -216,7 +212,7 @@ def test_deactivated_co_owner_does_not_make_cluster_action_unowned(group):
 
     members.apply_account_event(group.database, group.meeting.clock, event)
 
-    assert "1 open action has no owner" in rendered(group, TO_ASSIGN)["UCHAIR"].text
+    assert "1 open action needs an owner" in rendered(group, TO_ASSIGN)["UCHAIR"].text
 
 
 def test_alert_offers_to_settle_all_copies(group):
