@@ -37,6 +37,7 @@ def save_own_choice(work: UnitOfWork, membership: Membership) -> None:
     """Store a membership whose holder chose its cluster, and ask to confirm them."""
     is_confirmed = membership.cluster_id is None or membership.role in LEADERS
     member_rows.admit(work.session, replace(membership, is_confirmed=is_confirmed))
+    credit_earlier_practices(work, membership)
     # What they tried to do for an earlier cluster is not offered for this one.
     outdated = [key for key, _ in kept_requests(work, membership.person_id)]
     form_drafts.clear_keys(work.session, membership.person_id, work.sig.id, outdated)
@@ -44,6 +45,18 @@ def save_own_choice(work: UnitOfWork, membership: Membership) -> None:
         if claim.member.person.id == membership.person_id:
             for person in _deciders(work, claim):
                 _notify(work, claim, MessageKind.CLUSTER_CLAIMED, person)
+
+
+def credit_earlier_practices(work: UnitOfWork, membership: Membership) -> None:
+    """Credit a member's cluster for what they shared while they had none."""
+    if membership.cluster_id:
+        cluster_rows.assign_cluster(
+            work.session,
+            membership.cluster_id,
+            sig_id=work.sig.id,
+            author_id=membership.person_id,
+            cluster_id=None,
+        )
 
 
 def undecided(work: UnitOfWork) -> tuple[ClusterClaim, ...]:

@@ -114,6 +114,7 @@ def _add_legacy_cluster(
             proposer.membership, cluster.id, group.members
         )
         member_rows.set_membership(work.session, membership)
+        claims.credit_earlier_practices(work, membership)
     return cluster.id
 
 

@@ -17,15 +17,18 @@ from bot.domain.common.errors import (
 from bot.domain.common.permissions import Role
 from bot.domain.common.personal_data.privacy import NOTICE_VERSION
 from bot.domain.group.models import PersonState
+from bot.domain.practices import Practice
+from bot.services import practices
 from bot.services.group import members
 from bot.services.group.members import AccountEvent, Origin, Profile
 from storage.common.outbox import by_key
 from storage.group import guests
 from storage.group import members as member_rows
-from storage.tables import OrganisationRow
+from storage.practices import records as practice_rows
+from storage.tables import OrganisationRow, PracticeRow
 
 from support.databases import stored
-from support.factories import NOW
+from support.factories import NOW, make_content
 from support.groups import TEAM
 from support.people import Group, reload
 
@@ -227,6 +230,56 @@ def test_role_change_is_idempotent(group, chair):
     assert entry.cluster == group.latvia
     assert entry.is_voting
     assert group.log() == ["changed_role"]
+
+
+def add_practice(group, author, cluster=None):
+    draft = Practice(
+        sig_id=group.sig.id,
+        author_id=author.person.id,
+        cluster_id=cluster.id if cluster else None,
+        content=make_content(themes=()),
+    )
+    with group.database.begin() as session:
+        return practice_rows.add_draft(session, draft, f"{author.person.id}:{cluster}")
+
+
+def credited_cluster(group, practice):
+    with group.database.read() as session:
+        return session.get(PracticeRow, practice.id).cluster_id
+
+
+@pytest.mark.parametrize("chosen_by", ["chair", "member", "practice form"])
+def test_first_cluster_is_credited_for_earlier_practices(group, chair, chosen_by):
+    member = group.add(Role.MEMBER, "UMEMBER")
+    uncredited = add_practice(group, member)
+    credited = add_practice(group, member, group.latvia)
+    chairs = add_practice(group, chair)
+
+    if chosen_by == "chair":
+        group.change(chair, "UMEMBER", Role.MEMBER, group.estonia)
+    elif chosen_by == "member":
+        group.join("UMEMBER", cluster_id=group.estonia.id)
+    else:
+        group.do(
+            practices.save_draft,
+            member,
+            nonce="next",
+            change=lambda content: content,
+            cluster_id=group.estonia.id,
+        )
+
+    assert credited_cluster(group, uncredited) == group.estonia.id
+    assert credited_cluster(group, credited) == group.latvia.id
+    assert credited_cluster(group, chairs) is None
+
+
+def test_guest_who_becomes_a_member_keeps_the_earlier_credit(group, chair):
+    guest = group.add(Role.EXTERNAL, "UGUEST")
+    practice = add_practice(group, guest)
+
+    group.change(chair, "UGUEST", Role.MEMBER, group.estonia)
+
+    assert credited_cluster(group, practice) is None
 
 
 def test_role_change_adds_new_member(group, chair):

@@ -229,6 +229,9 @@ def change(
     member_rows.set_presence(
         work.session, work.sig.id, person.id, may_be_slack_guest=account.is_slack_guest
     )
+    # A former guest's practices stay those of their own organisation.
+    if member and membership.role is not Role.EXTERNAL and not membership.cluster_id:
+        claims.credit_earlier_practices(work, updated)
     if not membership.is_confirmed:
         claims.tell_outcome(work, updated)
     record_change(work, "changed_role" if member else "added", person.id)

@@ -192,9 +192,6 @@ def _enrol(
         work.audit("joined", "person", person.id)
     updated = member_rules.with_cluster(membership, cluster_id, work.roster())
     claims.save_own_choice(work, updated)
-    if cluster_id:
-        filters = {"sig_id": work.sig.id, "author_id": person.id, "cluster_id": None}
-        cluster_rows.assign_cluster(work.session, cluster_id, **filters)
 
 
 def _other_voter(work: UnitOfWork, group: GroupSnapshot, actor: Actor) -> Person | None:
