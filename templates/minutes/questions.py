@@ -62,7 +62,7 @@ def item_question(view: NotesPreview, item: NotesItem) -> str:
     details = "\n".join(preview_items.lines(view, item))
     if item.choices:
         return _asking("Is this already on the action list?", details)
-    match item.questions[0]:
+    match _first_question(item):
         case Question.STATUS:
             return _asking("Is this finished?", f"{title}: {_quoted(item.remark)}")
         case Question.OWNER if item.written:
@@ -83,14 +83,25 @@ def item_question(view: NotesPreview, item: NotesItem) -> str:
 def _about_cell(view: NotesPreview, item: NotesItem) -> tuple[str, str]:
     """Return the question about a row's due date or comment, and that cell."""
     hinted = item.hinted
-    if item.questions[0] is Question.DUE:
+    question = _first_question(item)
+    if question is Question.DUE:
         return "When is this due?", item.due_text
-    if item.questions[0] is Question.NEW_DUE and hinted.due:
-        return f"Is this now due on {long_date(hinted.due)}?", item.comment
+    day = long_date(hinted.due) if hinted.due else ""
+    if question is Question.NEW_DUE:
+        return f"Is this now due on {day}?", item.comment
     owners = preview_items.names(view, hinted.owners)
-    if len(hinted.owners) > 1:
-        return f"Are {owners} now the owners?", item.comment
-    return f"Is {owners} the new owner?", item.comment
+    is_shared = len(hinted.owners) > 1
+    text = f"Are {owners} now the owners" if is_shared else f"Is {owners} the new owner"
+    if Question.NEW_DUE in item.questions:
+        text += f", and is it now due on {day}"
+    return f"{text}?", item.comment
+
+
+def _first_question(item: NotesItem) -> Question:
+    """Return the question to ask. The one about a new owner covers a new date."""
+    first = item.questions[0]
+    is_covered = first is Question.NEW_DUE and Question.NEW_OWNER in item.questions
+    return Question.NEW_OWNER if is_covered else first
 
 
 def _asking(question: str, details: str) -> str:
@@ -107,7 +118,7 @@ def _controls(
     if item.choices:
         yield from _links(view, index, item)
         return
-    question = item.questions[0]
+    question = _first_question(item)
     answer = partial(_answer_button, view, index, question)
     if question in {Question.RECORD, Question.NEW_DUE, Question.NEW_OWNER}:
         yield answer("Yes", Answer.YES)
@@ -203,9 +214,11 @@ def _who_came(view: NotesPreview, confirm: ButtonElement) -> Content:
 
 def _missing_part(item: NotesItem) -> str | None:
     """Name what a saved item lacks while its first question is open."""
-    question = item.questions[0]
+    question = _first_question(item)
     if question is Question.OWNER and item.outcome.owners:
         return f"{_quoted(item.written)} as an owner of"
+    if question is Question.NEW_OWNER and Question.NEW_DUE in item.questions:
+        return "A new owner and due date for"
     return _MISSING.get(question)
 
 

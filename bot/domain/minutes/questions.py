@@ -124,7 +124,10 @@ def with_answer(
     answer: Answer,
     clusters: Sequence[str],
 ) -> NotesDraft:
-    """Return the draft with a question answered, unless it already has been."""
+    """Return the draft with a question answered, unless it already has been.
+
+    The answer about a new owner also holds for the date in the same comment.
+    """
     if index >= FIRST_ROW:
         row = draft.open_rows.get(index)
         return _with_row_answer(draft, row, answer) if row else draft
@@ -134,6 +137,9 @@ def with_answer(
     asked = Question(question)
     if answer not in _ANSWERS[asked]:
         return draft
+    if asked is Question.NEW_OWNER and Question.NEW_DUE in item.questions:
+        draft = with_answer(draft, index, Question.NEW_DUE, answer, ())
+        item = draft.items[index]
     given = (answer, *clusters)
     draft = replace(draft, answers={**draft.answers, _key(item, asked): given})
     return draft.with_item(index, _answered(item, asked, given))

@@ -7,7 +7,8 @@ import pytest
 from bot.domain.common.errors import NotFoundError
 from bot.services.actions import commands as actions
 from bot.services.minutes.notes import answers, drafts
-from templates.minutes import document, printing
+from templates.minutes import document, printing, questions
+from templates.minutes.buttons import AnswerButton
 
 from support.databases import stored
 from support.meetings.monthly_minutes import (
@@ -323,3 +324,29 @@ def test_result_of_the_task_is_a_clear_status(group, status):
 @pytest.mark.parametrize("status", ["booked?", "booked, but too small", "visited"])
 def test_other_result_is_still_a_question(group, status):
     assert is_asked(group.preview(2, write(group.template(2), "A-1", 4, status)))
+
+
+@pytest.mark.parametrize(
+    ("label", "owner", "due"),
+    [("Yes", "Piet Sousa", "2027-06-20"), ("No", "Anna Tamm", "2027-06-01")],
+)
+def test_handover_with_a_new_date_is_one_question(group, label, owner, due):
+    text = write(group.template(2), "A-1", 5, "Piet takes over, new date 20 June")
+    view = group.preview(2, text)
+    question, buttons = questions.about_item(view, 0, view.draft.items[0])
+    (pressed,) = (each for each in buttons.elements if each.text.text == label)
+
+    view = group.do(
+        answers.answer,
+        token=view.draft.token,
+        index=0,
+        question=AnswerButton.parse(pressed.value).question,
+        choice=questions.ANSWERS[pressed.action_id],
+    )
+    group.confirm(view)
+
+    assert "the new owner, and is it now due on 20 June 2027?" in question
+    assert not is_asked(view)
+    assert not is_asked(group.preview(2, text))
+    action = group.actions()[0]
+    assert (owner_of(action), str(action.due_on)) == (owner, due)
