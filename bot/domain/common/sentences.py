@@ -22,10 +22,10 @@ _ORDINAL = re.compile(
     r"|\b(?i:ab|am|beim|bis|das|de[mnrs]|die|im|und|vom|zu[mr]) \d(?:\d|\d?\.\d))\Z"
 )
 # A number after its noun is no ordinal: "She read chapter 1. He didn't."
-_CARDINAL = re.compile(r" (?i:chapter|section|annex|page|version|phase|part) \d\Z")
+_CARDINAL = re.compile(r" (?i:chapter|ch\.|section|annex|page|version|phase|part) \d\Z")
 # These end a sentence only before a capital: "by 5 Oct. Anna", but not "Oct. 2026".
 _AMBIGUOUS = re.compile(
-    r"(?:\b(?:no|art|etc|inc|ltd|al|rd|max|jan|feb|aug|sept?|oct|nov|dec)"
+    r"(?:\b(?:no|art|ch|chap|etc|inc|ltd|al|rd|max|jan|feb|aug|sept?|oct|nov|dec)"
     r"|(?<!\b(?:to|of))(?<!\bover|\bonly) \d\d)\Z",
     re.IGNORECASE,
 )

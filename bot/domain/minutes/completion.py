@@ -77,8 +77,8 @@ _FINDINGS = re.compile(
 _ENQUIRY = "^(?:contact|ask|call|talk|speak|approach)"
 _REPLY = re.compile(r", they (?:are|were|like|said|want|have) [^.]+")
 _RESPONSES = re.compile(
-    r"(?:,|(?:,| and) we have) \w+ (?:answers|replies|responses|registrations|entries"
-    r"|views|visits|downloads) so far"
+    r"(?:,|\.|(?:,| and)(?: we)? (?:have|has|got|received)) \w+ (?:answers|replies"
+    r"|responses|registrations|entries|views|visits|downloads) so far"
 )
 _NO_ANSWER = re.compile(
     r"(?i)[,.;] (?:but )?(?:no (?:answer|reply|response|reaction)s?(?: yet| so far)?"

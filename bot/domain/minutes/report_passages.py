@@ -32,7 +32,9 @@ _NEXT_SUBJECT = re.compile(
     r"| (?=and the \w+(?: \w+){0,3} (?:is|are) )"
     rf"| (?=(?:and|but|while) [A-ZÀ-Þ]\w+ (?:has|is|still|{signals.PAST})\b)"
 )
-_NEXT_NUMBER = re.compile(r"(?<=[,;])(?<!A-\d,)(?<!A-\d\d,) (?=(?:and )?A-\d)")
+_NEXT_NUMBER = re.compile(
+    r"(?<=[,;])(?<!A-\d,)(?<!A-\d\d,) (?=(?:and )?(?:A-|[Cc]h(?:apter|\.)? ?)\d)"
+)
 _ADDED_TOPIC = re.compile(r" \([^()]+\)$")
 _TOPIC_END = re.compile(r"[:,] | ->? ")
 # Dates and numbers say nothing about the subject, and "note" has the stem "no".

@@ -84,7 +84,7 @@ _DAY = re.compile(
     rf"|(?:last|this) (?:week|month|{_WEEKDAY})|(?<=since )(?:the )?last \w+)"
 )
 _BREAK = re.compile(
-    r"[,;:.!()]| [-\u2013>]+ | and (?=\w+ \w|\w+ed\b)| so | which | because "
+    r"[,;:.!()]| [-\u2013>]+ | and (?=\w+ [\w.]|\w+ed\b)| so | which | because "
     r"| (?:says|said|told|reported|confirmed|informed|me|us) that "
     r"| (?:says|said|reported|confirmed) (?=the .* (?:is|was|went) )"
     r"| (?:presented|showed) (?=(?:the|his|her) [^,.]+, which )"

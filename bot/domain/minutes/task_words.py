@@ -9,6 +9,7 @@ from bot.domain.minutes.notes.vocabulary import FILLERS, mentions
 
 PREPOSITION = re.compile(" (?:of|for|from|to|into|in|on|at|with|about) ")
 _INTRO = re.compile(r"(?i)\bintro\b")
+_CHAPTER = re.compile(r"(?<![\w.])[Cc]h(?:ap)?(?:\.? |\.|(?=\d))")
 # A paper has several of each, and tells them apart by the word before or a number.
 _PART = "chapter|section|annex"
 _NAMED_PART = re.compile(
@@ -24,8 +25,12 @@ _NO_NAME = (
 def stems(text: str) -> set[str]:
     """Return the stems by which a report is compared with a task."""
     # Otherwise "cost" and "costs" differ, as a final t counts as a German ending.
-    words = keywords(_INTRO.sub("introduction", text))
+    words = keywords(_spelled_out(text))
     return {word.removesuffix("t") for word in words}
+
+
+def _spelled_out(text: str) -> str:
+    return _CHAPTER.sub("chapter ", _INTRO.sub("introduction", text))
 
 
 def main_stems(task: str) -> set[str]:
@@ -61,7 +66,7 @@ def names_other_part(sentence: str, task: str) -> bool:
 def _named_parts(text: str) -> dict[str, set[str]]:
     """Return the stems that say which chapter, for example, a text means."""
     parts = defaultdict[str, set[str]](set)
-    for before, kind, head, topic, number in _NAMED_PART.findall(text):
+    for before, kind, head, topic, number in _NAMED_PART.findall(_spelled_out(text)):
         name = (before or topic).lower()
         if number or not (name in FILLERS or mentions(_NO_NAME, name)):
             parts[(kind or head).lower()] |= stems(name or number)

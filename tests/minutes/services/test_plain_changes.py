@@ -246,3 +246,46 @@ def test_going_on_with_a_task_is_no_new_action(database):
 
     assert not any(item.selected for item in draft.items)
     assert not draft.overlooked
+
+
+@pytest.mark.parametrize(
+    ("report", "statuses"),
+    [
+        ("- ch. 2 finished, ch. 3 not yet", ["done", "open"]),
+        ("Chapter 2 not finished, chapter 3 done.", ["open", "done"]),
+        ("- Ch3 finished", ["open", "done"]),
+        ("- ch. 4 finished", ["open", "open"]),
+    ],
+)
+def test_chapters_are_told_apart_in_short_reports(database, report, statuses):
+    tasks = "Action: Anna to draft chapter 2\nAction: Piet to draft chapter 3"
+    group = after_first_minutes(database, tasks)
+
+    group.save(2, f"Present: Anna, Piet\n\n{report}")
+
+    assert group.statuses() == statuses
+
+
+@pytest.mark.parametrize(
+    ("report", "status"),
+    [
+        ("The survey went out on Monday and closes on 20 March.", "done"),
+        ("Anna sent the survey and got 12 answers so far.", "done"),
+        ("Anna sent the survey. 12 answers so far.", "done"),
+        ("The survey is ready and goes out on 20 March.", "open"),
+        ("Anna sent the survey to 3 clusters so far.", "open"),
+    ],
+)
+def test_what_follows_a_result_does_not_hide_it(database, report, status):
+    group = after_first_minutes(database, "Action: Anna to send the survey")
+
+    group.save(2, f"Present: Anna, Piet\n\n{report}")
+
+    assert group.statuses() == [status]
+
+
+def test_new_job_is_no_task(database):
+    notes = "Present: Anna, Piet\n\nPiet will become director of his cluster."
+    group = after_first_minutes(database, notes)
+
+    assert not group.actions()

@@ -591,6 +591,8 @@ def test_progress_report_in_a_list_of_actions_is_no_new_action(group):
         "Piet sent the draft, please comment": 1,
         "Piet wrote the article, it was published on Monday": 0,
         "Piet asked the officer about funding, answer is yes": 0,
+        "Piet asked the officer about funding, still open": 0,
+        "Piet to ask the officer about funding, still open": 1,
         "Piet is working on the case studies, two are ready": 0,
         "Piet is working on the flyer, due 3 May": 1,
         "Piet asked Anna to call the printer": 1,

@@ -47,9 +47,9 @@ def entries_of(
 def is_report(
     actions: Sequence[ProposedAction], line: NotesLine, people: NameRecogniser
 ) -> bool:
-    """Whether an entry is like "Anna sent it", with no number, status or deadline."""
+    """Whether an entry is like "Anna sent it", with no number, outcome or deadline."""
     action, *others = actions
-    has_status = action.remark or line.checked is not None
+    has_status = (action.remark and not action.is_open) or line.checked is not None
     has_deadline = action.due and vocabulary.mentions(_BEFORE_DEADLINE, line.text)
     if others or action.number or has_status or has_deadline:
         return False

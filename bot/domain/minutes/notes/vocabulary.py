@@ -360,7 +360,7 @@ REFERS_BACK = _any("""it, its, them, their, this, these, those, him, her, one, a
 NOT_A_TASK = _any("""(?:probably |also |unfortunately )?(?:be(?! responsible| in charge|
     (?!travell?ing|leaving|retiring|missing)[a-z]+ing)|not|no longer|miss|retire),
     (?:take|go on|have) (?:a |some |annual |parental )?(?:leave|holidays?|vacation),
-    change (?:jobs?|employers?), start (?:a|his|her) new job, step down,
+    change (?:jobs?|employers?), start (?:a|his|her) new job, step down, become(?! the),
     (?:go on|return from) (?:[a-z]+ )?leave, continue (?:working|to work) on,
     leave (?:the|us|her|his), im urlaub, abwesend, op vakantie, afwezig, en
     (?:conges?|vacances), absente?, de vacaciones""")
