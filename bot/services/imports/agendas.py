@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 from bot.domain.common.permissions import Permission
 from bot.domain.imports.agendas import WrittenAgenda, merge
 from bot.domain.meetings import Meeting
-from bot.domain.minutes.notes.parser import meeting_date
+from bot.domain.minutes.notes.dateline import meeting_date
 from bot.domain.scheduling.agenda_views import Agenda
 from bot.domain.scheduling.agendas import is_open, require_open
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query

@@ -3,18 +3,23 @@
 import re
 from collections.abc import Callable, Sequence
 from dataclasses import replace
-from datetime import date, timedelta
+from datetime import date
 from functools import partial
-from itertools import takewhile
 
-from bot.domain.common import dates
 from bot.domain.common.folding import fold_aligned
 from bot.domain.group.owners import OwnerIndex
 from bot.domain.minutes.approvals import mentioned_approvals
-from bot.domain.minutes.notes import signals, vocabulary
+from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.actions import ActionReader
 from bot.domain.minutes.notes.agenda import with_agenda_items
 from bot.domain.minutes.notes.agreements import Assembly
+from bot.domain.minutes.notes.dateline import (
+    ANY_DAY,
+    HEAD_WIDTH,
+    MARKED_LINE,
+    head_of,
+    meeting_date,
+)
 from bot.domain.minutes.notes.informal import informal_score
 from bot.domain.minutes.notes.items import ItemCollector
 from bot.domain.minutes.notes.lines import NotesLine, normalise_spaces, read_lines
@@ -24,7 +29,7 @@ from bot.domain.minutes.notes.models import Attendee, ParsedNotes, TextKind
 from bot.domain.minutes.notes.participants import attendance_reports
 from bot.domain.minutes.notes.participants.attendance import read_attendance
 from bot.domain.minutes.notes.people import NameRecogniser
-from bot.domain.minutes.notes.prose import find_speakers, split_statements
+from bot.domain.minutes.notes.prose import split_statements
 from bot.domain.minutes.notes.round_table import with_speakers
 from bot.domain.minutes.notes.sections import with_sections
 from bot.domain.minutes.notes.template import places
@@ -32,27 +37,9 @@ from bot.domain.minutes.notes.template.filled_in import FilledInReader, written_
 from bot.domain.minutes.notes.template.places import Place
 from bot.domain.minutes.notes.vocabulary import pattern
 
-_HEAD_LINES = 15
-_TITLE_LINES = 3
-_HEAD_WIDTH = 200
-_DATE_LINE = 45
 _MEETING = re.compile(r"\bM-0*(\d{1,6})\b")
-DATE = re.compile(
-    r"\b(?:\d{4}[-/.]\d\d?[-/.]\d\d?|\d\d?[-/.]\d\d?[-/.](?:\d{4}|\d\d)"
-    r"|\d\d?(?:st|nd|rd|th|er|\.)? (?:of |de )?[^\W\d]{3,10}\b\.?(?:,? (?:de )?\d{4})?"
-    r"|[^\W\d]{3,9}\.? \d\d?(?:st|nd|rd|th)?,? \d{4})(?![\d:])"
-)
-# Zoom puts the month first.
-_ZOOM_TITLE = re.compile(r"(?i)^(meeting summary for .+\()(\d\d)/(\d\d)/")
-_MARKED_LINE = (
-    rf"(?m)^[^\w\n]{{0,9}}(?:{vocabulary.ACTIONS}|{vocabulary.DECISION})[ "
-    rf"*_]{{0,3}}(?::|$)"
-)
 _APOLOGIES_WITHOUT_COLON = re.compile(r"[.;] (?:Apologies|Apols)(?= [A-Z])")
 _MET_WITH = re.compile(r"\A(We met[^.\n]{0,40}?) with (?=[A-Z]\w+(?: [A-Z]\w+)?, )")
-_DEADLINE = r"(?:by|until|due|deadline)\b.{0,20}\d+"
-_PLANNED = "(?:agreed|decided|proposed|suggested) (?:to|that|on)"
-_STILL_TO_COME = f"{signals.CHANGE}|will|for(?= $)"
 _FREE_TEXT = {Place.TITLE, Place.HEADING, Place.PROSE}
 _STATEMENTS = {Place.PROSE, Place.DECISION}
 _THANKS = (
@@ -63,7 +50,6 @@ _MAX_MESSAGES = 20
 _COURTESY_WORDS = 12
 _SHORT_TEXT = 5000
 _SAMPLE = 60_000
-_ANY_DAY = date(2000, 1, 1)
 
 
 def parse_notes(
@@ -84,7 +70,7 @@ def parse_notes(
     if places.is_template(text):
         return _parse_template(text, held_on, group, author, is_day_known=is_day_known)
     # Minutes with times before the speakers' names look much like a transcript.
-    has_items = pattern(_MARKED_LINE).search(fold_aligned(text))
+    has_items = pattern(MARKED_LINE).search(fold_aligned(text))
     if not has_items and (present := attendance_reports.participants(text)) is not None:
         return ParsedNotes(kind=TextKind.ATTENDANCE_REPORT, present=present)
     present = attendance_reports.speakers(text, has_items=bool(has_items))
@@ -102,11 +88,11 @@ def looks_like_notes(text: str) -> float:
 
     At 0.5 or above it is probably notes, an attendance report or a transcript.
     """
-    notes = parse_notes(text[:_SAMPLE], held_on=_ANY_DAY)
+    notes = parse_notes(text[:_SAMPLE], held_on=ANY_DAY)
     if notes.kind is not TextKind.NOTES or notes.is_template:
         return 1.0
     lines = read_lines(normalise_spaces(text[:_SAMPLE]))
-    head = fold_aligned("\n".join(line.text[:_HEAD_WIDTH] for line in lines[:5]))
+    head = fold_aligned("\n".join(line.text[:HEAD_WIDTH] for line in lines[:5]))
     is_table = 0 < sum(bool(line.cells) for line in lines) >= len(lines) - 2
     actions = [action for action in notes.actions if action.selected and not is_table]
     evidence = (
@@ -220,7 +206,7 @@ def _parse(
     items = ItemCollector(ActionReader(day, people), assembly)
     for section, line in with_sections([*with_agenda_items(lines)], people.is_person):
         items.add(section, line)
-    numbers = (_MEETING.search(line) for line in _head(lines))
+    numbers = (_MEETING.search(line) for line in head_of(lines))
     return ParsedNotes(
         held_on=stated_on,
         meeting=next((int(number[1]) for number in numbers if number), None),
@@ -231,48 +217,3 @@ def _parse(
         is_truncated=items.is_truncated,
         approvals=dict.fromkeys(mentioned_approvals(message.body), False),
     )
-
-
-def _head(lines: Sequence[NotesLine]) -> list[str]:
-    """Return the first lines, without those about other meetings or actions."""
-    texts = (line.text[:_HEAD_WIDTH] for line in lines[:_HEAD_LINES])
-    head = list(
-        takewhile(lambda t: not pattern(_MARKED_LINE).match(fold_aligned(t)), texts)
-    )
-    skipped = f"{vocabulary.OTHER_MEETING}|{vocabulary.ACTION}|{_DEADLINE}"
-    is_skipped = partial(vocabulary.mentions, skipped)
-    # A paragraph may begin with the date, and go on to the last minutes.
-    openings = (split_statements(t)[0] if is_skipped(t) else t for t in head)
-    return [text for text in openings if text and not is_skipped(text)]
-
-
-def meeting_date(lines: Sequence[NotesLine], around: date) -> date | None:
-    """Return the date at the top of the notes; without a year, the nearest one."""
-    now = dates.DateContext(day=max(around, _ANY_DAY) - timedelta(days=300))
-    label = pattern(
-        rf"\b(?:{vocabulary.TITLE}|{vocabulary.MEETING}|{vocabulary.DATE}|when)\b"
-    )
-    head = [_ZOOM_TITLE.sub(r"\1\3/\2/", line) for line in _head(lines)]
-    labelled = [line for line in head if label.search(fold_aligned(line))]
-    short = [line for line in head if len(line) <= _DATE_LINE]
-    # Beneath the title: "North Sea Cluster Association, 8 December 2026".
-    endings = [re.split(r", | [-\u2013|] ", line)[-1] for line in head[:_TITLE_LINES]]
-    for line in [*head[:1], *labelled, *short, *filter(DATE.fullmatch, endings)]:
-        for match in DATE.finditer(line):
-            if _is_discussion(line[: match.start()]):
-                break
-            day_first = re.sub(r"^(\d\d?)[-/](\d\d?)[-/]", r"\1.\2.", match[0])
-            for reading in (dates.read(day_first, now), dates.read(match[0], now)):
-                if isinstance(reading, dates.PastDate):
-                    return reading.instead or reading.day
-                if isinstance(reading, dates.ExactDate):
-                    return reading.day
-    return None
-
-
-def _is_discussion(text: str) -> bool:
-    """Whether a text reports what was said, decided or planned at the meeting."""
-    is_title = vocabulary.mentions(f"{vocabulary.TITLE}|{vocabulary.MEETING}", text)
-    if not is_title and vocabulary.mentions(_STILL_TO_COME, text):
-        return True
-    return bool(find_speakers(text)) or vocabulary.mentions(_PLANNED, text)

@@ -7,9 +7,9 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from bot.domain.minutes.notes import vocabulary
+from bot.domain.minutes.notes.dateline import DATE, meeting_date
 from bot.domain.minutes.notes.lines import read_lines
 from bot.domain.minutes.notes.mail import split_thread
-from bot.domain.minutes.notes.parser import DATE, meeting_date
 from bot.domain.minutes.notes.template.places import is_template
 from bot.domain.minutes.notes.vocabulary import mentions
 
