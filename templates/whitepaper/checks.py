@@ -93,6 +93,9 @@ _TEXTS: Mapping[PaperProblem, str] = {
         "as in the draft (such as P-7 or R-2), and I'll update the number."
     ),
     PaperProblem.NO_SUPPORT: "{name}: no cluster has endorsed this wording.",
+    PaperProblem.NO_COUNTRY: (
+        "{name} has no country, so the map and the count of countries leave it out."
+    ),
     PaperProblem.NO_THEME: "No theme has been set for {records}.",
     PaperProblem.NO_DIFFICULTY_KIND: (
         "No kind of difficulty has been set for {records}."
@@ -156,6 +159,7 @@ _TEXTS: Mapping[PaperProblem, str] = {
 _BUTTON_LABELS = {
     PaperProblem.DEFAULT_TITLE: "Set title",
     PaperProblem.NO_SUPPORT: "Open",
+    PaperProblem.NO_COUNTRY: "Add country",
     PaperProblem.NO_THEME: "Set themes",
     PaperProblem.NO_DIFFICULTY_KIND: "Set kinds",
     PaperProblem.UNANSWERED_OBSTACLE: "Propose a recommendation",

@@ -85,6 +85,7 @@ def test_finished_paper_has_no_findings():
         ),
         ({"transfer": "It builds on P-9."}, PaperProblem.NOT_PRINTED),
         ({"themes": ()}, PaperProblem.NO_THEME),
+        ({"country": None}, PaperProblem.NO_COUNTRY),
         (
             {"description": "It is for the nurses. " * 4 + "Wir testen das mit ihnen."},
             PaperProblem.FOREIGN_SENTENCE,

@@ -100,6 +100,7 @@ class PaperProblem(Enum):
     UNANSWERED_OBSTACLE = auto()
     NO_SUPPORT = auto()
     NO_EVIDENCE = auto()
+    NO_COUNTRY = auto()
     NO_THEME = auto()
     NO_DIFFICULTY_KIND = auto()
     NO_SUMMARY = auto()
@@ -475,6 +476,8 @@ def _check_practice(
         yield EditorFinding(PaperProblem.UNFINISHED, box, unfinished)
     if len(content.description) > LONG_DESCRIPTION:
         yield EditorFinding(PaperProblem.TOO_LONG, box)
+    if not content.country:
+        yield EditorFinding(PaperProblem.NO_COUNTRY, box)
 
 
 def _is_truncated(title: str, description: str) -> bool:
