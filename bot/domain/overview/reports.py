@@ -294,6 +294,21 @@ def _decision_days(records: ReportData, zone: ZoneInfo) -> dict[int, date]:
     }
 
 
+def _is_closed_at_next_meeting(action: ClosedAction, records: ReportData) -> bool:
+    """Whether it was closed at the first meeting since it was due.
+
+    Minutes close an action on the meeting's day, however long ago it was finished.
+    """
+    zone = ZoneInfo(records.zone)
+    days = (
+        meeting.starts_at.astimezone(zone).date()
+        for meeting in records.meetings
+        if meeting.status is MeetingStatus.HELD
+    )
+    since_due = (day for day in days if action.due_on and day >= action.due_on)
+    return action.done_on == min(since_due, default=None)
+
+
 def _counted_items(
     records: ReportData, year: int, held: Collection[int], adopted: list[Recommendation]
 ) -> Iterator[tuple[str, list[int | None]]]:
@@ -309,8 +324,8 @@ def _counted_items(
         yield from ((name, [contributor]) for name in years if years[name] == year)
     for action in records.actions:
         if action.done_on and action.done_on.year == year:
-            name = "closed_late" if action.is_late else "closed_in_time"
-            yield name, [action.cluster_id]
+            is_late = action.is_late and not _is_closed_at_next_meeting(action, records)
+            yield "closed_late" if is_late else "closed_in_time", [action.cluster_id]
     cluster_ids = {cluster.key: cluster.id for cluster in records.clusters}
     for item in adopted:
         supporters = [cluster_ids.get(key) for key in item.endorsed_by]

@@ -183,6 +183,23 @@ def test_action_counts_in_year_of_completion(done_on, due_on, figures):
     assert figures_of(report_for(actions=(action,)), "C1") == figures
 
 
+@pytest.mark.parametrize(
+    ("due_on", "done_on", "figures"),
+    [
+        (date(2021, 4, 30), date(2021, 5, 11), Figures(closed_in_time=1)),
+        (date(2021, 4, 30), date(2021, 5, 10), Figures(closed_late=1)),
+        (date(2021, 4, 13), date(2021, 5, 11), Figures(closed_late=1)),
+    ],
+)
+def test_action_reported_at_the_next_meeting_is_not_late(due_on, done_on, figures):
+    meetings = make_meeting(), make_meeting(2, SPRING.replace(month=5, day=11))
+    action = ClosedAction(done_on=done_on, due_on=due_on, cluster_id=1)
+
+    report = report_for(actions=(action,), meetings=meetings)
+
+    assert figures_of(report, "C1") == figures
+
+
 def test_items_without_cluster_count_as_others():
     action = ClosedAction(done_on=date(2021, 5, 1))
     orphan = ClosedAction(done_on=date(2021, 5, 1), cluster_id=99)
