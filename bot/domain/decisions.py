@@ -63,7 +63,8 @@ NEW_VOTE = (
     r"|arrange|schedule|plan|conduct|(?:we|I) need|put (?:it |this |that )?to) "
     r"an? (?:(?:new|formal|quick|online|electronic|e-?mail) |e-)?"
     rf"(?:{_WRITTEN}|vote|ballot)|{_WRITTEN}"
-    rf"|(?:let|have|ask|get) {_VOTERS} (?:to )?vote|ballot {_VOTERS})"
+    rf"|(?:let|have|ask|get|(?:we|I)(?: want| need| would like|['\u2019]d like)) "
+    rf"{_VOTERS} (?:to )?vote|{_VOTERS} should vote|ballot {_VOTERS})"
 )
 _METHOD = re.compile(
     rf"(?:(?P<written>(?i:{_WRITTEN})"
