@@ -116,7 +116,10 @@ def change(
             cluster_names(clusters, cluster) | _NO_CLUSTER,
             str(cluster.id) if cluster else "0",
             action_id=CLUSTER_FIND,
-            hint="The secretariat and observers don't represent a cluster.",
+            hint=(
+                "The secretariat and observers don't represent a cluster. If a cluster "
+                "isn't listed, add it first with /sig clusters add."
+            ),
         ),
     )
     return forms.modal(CHANGE, state, blocks, title="Change role or cluster")
