@@ -23,6 +23,10 @@ from templates.minutes.markdown import cells_in
 _TABLE = re.compile(r"(?m)^\|.*\n\| --- .*(?:\n\|.*)*")
 _COLUMNS = (*places.ACTION_COLUMNS, places.COMMENT)
 _STATUS_WORD = re.compile(r"(?i)(done|dropped|open)(?: ?[-\u2013\u2014,;.] |$)")
+_MEMBER_ROLES = Role.MEMBER, Role.ALTERNATE, Role.OBSERVER
+_JOINT_MEMBER = re.compile(
+    rf"(?:^|(?<=, )|(?<= and ))(?:{'|'.join(_MEMBER_ROLES)})(?=$|, | and )"
+)
 _NUMBER = re.compile(r"(?i)|new|\W*|\S*\d\S*")
 _NOT_TRACKED = "Not tracked"
 
@@ -108,13 +112,16 @@ def _cells(row: ActionRow, owner: str) -> Iterator[str]:
 
 def _owner(typed: str, row: ActionRow) -> str:
     """Return the organisation or role. "Member" gives way to a name that was typed."""
-    if row.owner not in {Role.MEMBER, Role.ALTERNATE, Role.OBSERVER}:
+    if row.owner not in _MEMBER_ROLES:
         is_role = row.owner.replace(" ", "_") in set(Role)
-        return (
-            markdown_inline(row.owner.capitalize() if is_role else row.owner) or typed
-        )
+        owners = _JOINT_MEMBER.sub(_without_cluster, row.owner)
+        return markdown_inline(owners.capitalize() if is_role else owners) or typed
     is_name = typed and row.is_assigned and "owners" not in row.amended
     return (typed if is_name else row.owner.capitalize()) + places.NO_CLUSTER
+
+
+def _without_cluster(role: re.Match[str]) -> str:
+    return role[0].capitalize() + places.NO_CLUSTER
 
 
 def _joined(comments: Iterable[str]) -> str:

@@ -52,6 +52,8 @@ _POLITE_PHRASE = any_of(r"""^(?:many )?thanks?, ^here(?: are| is|.s), please fin
     ^(?:enjoy|happy|merry|see you), ^have a (?:nice|good|great|lovely|relaxing),
     ^looking forward, ^(?:quick|short|brief|my) notes""")
 _NAME = re.compile(r"[A-ZÀ-Þ][^\W\d]+(?: [A-ZÀ-Þ][^\W\d]+)? *")
+# "Jo Lee | Cluster Manager | North Bay Health", on one line or several.
+_NAME_AND_TITLE = re.compile(r"(?:(?:[A-ZÀ-Þ][^\W\d]*+|of|and|for)\b[\s|,&-]*+)+")
 
 
 def without_frame(notes: str, next_day: date | None = None) -> str:
@@ -120,7 +122,9 @@ def without_signature(notes: str) -> str:
         return notes
     name = notes[end.start("name") : end.end("name")]
     details = notes[end.start("details") : end.end("details")]
-    has_other_text = details and not contact_details(html.unescape(details))
+    text = html.unescape(details).strip()
+    is_card = name and text.startswith(name) and _NAME_AND_TITLE.fullmatch(text)
+    has_other_text = details and not (is_card or contact_details(text))
     if (name and not name.istitle()) or has_other_text:
         return notes
     return notes[: end.start()] + _statements_in(details) + notes[end.end() :]

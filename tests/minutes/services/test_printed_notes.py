@@ -39,6 +39,23 @@ def test_greeting_and_signature_of_an_email_are_not_printed(group):
     assert "Zora" not in text.partition("## Notes")[2]
 
 
+def test_signature_without_contact_details_is_not_printed(group):
+    card = "Zora Quill | Cluster Manager | Harbour Health"
+
+    text = printed(group, f"It rained.\n\nBest regards,\nZora\n\n{card}")
+
+    assert "regards" not in text
+    assert "Cluster Manager" not in text
+
+
+def test_remark_below_a_sign_off_is_printed(group):
+    text = printed(
+        group, "It rained.\n\nBest regards,\nZora\n\nZora Quill: away in May"
+    )
+
+    assert "away in May" in text
+
+
 def test_phone_footer_and_a_quoted_message_are_not_printed(group):
     own = "Action: Piet to pay\n\nKind regards\nZora\n\nSent from my iPhone"
     quoted = "> On 4 Feb 2027, Jo Doe wrote:\n> I'll be late."

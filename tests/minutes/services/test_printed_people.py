@@ -147,3 +147,13 @@ def test_other_attendees_share_a_line(group):
     group.save(2, text.replace(row, f"{row}\n{row.replace('Jo Doe', 'Bo Roe')}"))
 
     assert "Also present: Jo Doe; Bo Roe." in group.printed(2)
+
+
+def test_joint_owner_without_a_cluster(group):
+    group.save(2, "Action: Anna and Piet to print the flyer by 1 June")
+    piet = group.group.people["other"].person.id
+    stored.update(group.database, "membership", {"cluster_id": None}, person_id=piet)
+    group.save(3, "We talked.")
+
+    owners = "Tallinn Health Cluster and Member (no cluster)"
+    assert f"| Print the flyer | {owners} |" in group.printed(3)

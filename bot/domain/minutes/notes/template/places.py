@@ -70,7 +70,7 @@ _TITLE = re.compile(
 # What printing adds: "(A-7)" after an entry, a remark on an owner, and some sentences.
 _PRINTED = re.compile(
     r" \(\**[DA]-\d+(?:\**(?:,| to)(?:[^()]|\([^()]*\)){0,300})?\**\)|"
-    rf"{re.escape(NO_CLUSTER)}(?= ?[|\t])|"
+    rf"{re.escape(NO_CLUSTER)}(?= ?[|\t]|, | and )|"
     rf"{APPROVED_MINUTES.format('M-[0-9]+')}|"
     rf"\*?{SEE_ACTIONS}\*?|" + NEXT_MEETING.format(r"\d\d? \w+ \d{4}")
 )
