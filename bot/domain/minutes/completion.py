@@ -16,8 +16,10 @@ from bot.domain.minutes.task_results import (
     states_result,
 )
 from bot.domain.minutes.task_words import (
+    PREPOSITION,
     last_step,
     main_stems,
+    named_pairs,
     stems,
 )
 
@@ -77,8 +79,9 @@ _FINDINGS = re.compile(
 _ENQUIRY = "^(?:contact|ask|call|talk|speak|approach)"
 _REPLY = re.compile(r", they (?:are|were|like|said|want|have) [^.]+")
 _RESPONSES = re.compile(
-    r"(?:,|\.|(?:,| and)(?: we)? (?:have|has|got|received)) \w+ (?:answers|replies"
-    r"|responses|registrations|entries|views|visits|downloads) so far"
+    r"(?:,|\.| and(?: that)?|(?:,| and)(?: we)? (?:have|has|got|received)) \w+ "
+    r"(?:answers|replies|responses|registrations|entries|views|visits|downloads)"
+    r"(?: have (?:arrived|come in|been received))? so far"
 )
 _NO_ANSWER = re.compile(
     r"(?i)[,.;] (?:but )?(?:no (?:answer|reply|response|reaction)s?(?: yet| so far)?"
@@ -239,7 +242,14 @@ def _is_partial(sentence: str, task: str) -> bool:
     parts = {*_DIGITS.findall(task)}
     named = parts.intersection(_DIGITS.findall(sentence))
     lacks_part = bool(named) and named != parts
+    lacks_part |= any(_has_only_one(pair, sentence) for pair in named_pairs(task))
     return differs or lacks_part or mentions(_FRACTION, sentence)
+
+
+def _has_only_one(pair: tuple[str, str], sentence: str) -> bool:
+    """Whether a report says "into Dutch", and its task "into Dutch and German"."""
+    has_one = re.search(f"{PREPOSITION.pattern}(?:{'|'.join(pair)})", sentence)
+    return bool(has_one) and not all(name in sentence for name in pair)
 
 
 def _quantities(text: str) -> set[str]:

@@ -11,7 +11,11 @@ from bot.domain.minutes.citations import Citation, cites_number, find_citation
 from bot.domain.minutes.completion import is_unfinished, states_progress
 from bot.domain.minutes.drafts import NotesItem
 from bot.domain.minutes.notes import signals
-from bot.domain.minutes.notes.prose import NEXT_DATE, split_statements
+from bot.domain.minutes.notes.prose import (
+    NEXT_DATE,
+    mentions_decision,
+    split_statements,
+)
 from bot.domain.minutes.notes.round_table import split_after_result
 from bot.domain.minutes.notes.vocabulary import mentions
 from bot.domain.minutes.report_items import has_continuation, is_report, sets_task
@@ -30,6 +34,7 @@ _NEXT_SUBJECT = re.compile(
     r" (?:is|are|slips?) )|"
     r"(?<=,) (?=and the |(?:and|but|while) [A-ZÀ-Þ]\w)"
     r"| (?=and the \w+(?: \w+){0,3} (?:is|are) )"
+    r"| (?=(?:and|so) (?:we|the group|the team) (?:agreed|decided|approved|chose) )"
     rf"| (?=(?:and|but|while) [A-ZÀ-Þ]\w+ (?:has|is|still|{signals.PAST})\b)"
 )
 _NEXT_NUMBER = re.compile(
@@ -162,10 +167,12 @@ def _read_lines(
 def _without_tasks_of(
     clauses: Sequence[str], clause: str, items: Sequence[NotesItem]
 ) -> list[NotesItem]:
-    """Leave out the items that another clause has word for word, and this one not."""
+    """Leave out the items that another clause states, and this one doesn't."""
 
     def is_elsewhere(item: NotesItem) -> bool:
-        sources = [each for each in clauses if _quotes(each, item)]
+        sources = [
+            each for each in clauses if _quotes(each, item) or _decides(each, item)
+        ]
         return bool(sources) and clause not in sources
 
     return [item for item in items if not is_elsewhere(item)]
@@ -197,6 +204,12 @@ def _source_of(item: NotesItem, lines: dict[str, set[str]]) -> str:
 
 def _quotes(text: str, item: NotesItem) -> bool:
     return _own_words(item).lower() in text.lower()
+
+
+def _decides(clause: str, item: NotesItem) -> bool:
+    """Whether a clause is the one with the decision, in a sentence that has several."""
+    is_part = item.is_decision and clause.rstrip(".,") in item.text
+    return is_part and mentions_decision(clause)
 
 
 def _own_words(item: NotesItem) -> str:

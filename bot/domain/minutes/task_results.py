@@ -11,6 +11,7 @@ from bot.domain.minutes.task_words import (
     PREPOSITION,
     last_step,
     main_stems,
+    named_pairs,
     names_task,
     stems,
 )
@@ -83,10 +84,11 @@ _DAY = re.compile(
     rf"|(?<=since ){_MONTH}\w*|\d\d?[./] ?\d\d?\.?|{_WEEKDAY}"
     rf"|(?:last|this) (?:week|month|{_WEEKDAY})|(?<=since )(?:the )?last \w+)"
 )
+_SAYS = "says|said|reported|confirmed|mentioned|noted|stated|explained|announced"
 _BREAK = re.compile(
     r"[,;:.!()]| [-\u2013>]+ | and (?=\w+ [\w.]|\w+ed\b)| so | which | because "
-    r"| (?:says|said|told|reported|confirmed|informed|me|us) that "
-    r"| (?:says|said|reported|confirmed) (?=the .* (?:is|was|went) )"
+    rf"| (?:{_SAYS}|shared|(?:told|informed)(?: the (?:group|team))?|me|us) that "
+    rf"| (?:{_SAYS}) (?=the .* (?:is|was|went) |s?he ha[sd] )"
     r"| (?:presented|showed) (?=(?:the|his|her) [^,.]+, which )"
 )
 _FINISHED_AFTER_LABEL = re.compile(rf"(?i)(?::| -) (?:{_COMPLETED})")
@@ -173,6 +175,8 @@ def _objects(words: str, sentence: str, task: str) -> Iterator[str]:
     if has_label and is_vague and stems(label).isdisjoint(stems(task)):
         return
     verbs = vocabulary.pattern(rf"(?i)\b(?:{words})\b{_PARTICLE}")
+    for first, second in named_pairs(task):  # this "and" ends no clause
+        sentence = sentence.replace(f"{first} and {second}", f"{first} {second}")
     clauses = _BREAK.split(_DAY.sub("", sentence))
     for at, clause in enumerate(clauses):
         for verb in verbs.finditer(clause):

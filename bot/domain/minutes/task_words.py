@@ -16,6 +16,7 @@ _NAMED_PART = re.compile(
     rf"(?i)\b(?:the|an?|our|his|her) (?:\w+ )??(\w+) ({_PART})\b"
     rf"|\b({_PART}) (?:on (?:the )?([^\W\d]+)|(\d)\b(?![./]\d))"
 )
+_PAIR = re.compile(rf"{PREPOSITION.pattern}([A-ZÀ-Þ]\w+) and ([A-ZÀ-Þ]\w+)")
 _NO_NAME = (
     r"^(?:first|next|last|new|short|long|whole|full|final|draft|own|joint"
     r"|second|third|\w+ed)$"
@@ -71,6 +72,11 @@ def _named_parts(text: str) -> dict[str, set[str]]:
         if number or not (name in FILLERS or mentions(_NO_NAME, name)):
             parts[(kind or head).lower()] |= stems(name or number)
     return parts
+
+
+def named_pairs(task: str) -> list[tuple[str, str]]:
+    """Return the two names in each phrase such as "into Dutch and German"."""
+    return _PAIR.findall(task)
 
 
 def overlaps(first: set[str], second: set[str]) -> bool:

@@ -103,6 +103,7 @@ def test_title_has_no_request_or_passing_date(group):
         "Piet, can you order the bus by 4 June?",
         "Piet will order the bus next week",
         "Piet to order the bus for next time",
+        "Order the bus before the next meeting. (Piet)",
     ):
         (item,) = draft_of(group, f"Next steps:\n* {line}").items
         assert (item.text, len(item.owners)) == ("Order the bus", 1), line
@@ -671,3 +672,9 @@ def test_remark_on_the_same_topic_does_not_suggest_closing(group, text):
     listed = draft_of(group, text).to_review
 
     assert not any(each.selected or each.is_untouched or each.report for each in listed)
+
+
+def test_arrow_between_a_member_and_a_dated_task_is_ticked(group):
+    (item,) = draft_of(group, "- Anna -> catering offers, 10 March").items
+
+    assert (item.text, item.selected) == ("Catering offers", True)

@@ -54,7 +54,8 @@ _RAISED = rf"\b{vocabulary.RAISED}(?: on| am)?:? $"
 _BY_NEXT_MEETING = re.compile(
     r"(?:(?:,? (?:by|until|before)|,(?: for)?| [-\u2013]) (?:the )?next meeting"
     r"| \((?:(?:by|before|for) )?(?:the )?next meeting\)"
-    r"| (?:for|by) next time|, no (?:date|deadline)(?: yet)?)(?=[).]*$)"
+    r"| (?:for|by) next time|, no (?:date|deadline)(?: yet)?)"
+    r"(?=[).]*$|\. \([^()]+\)$)"
 )
 _DEPENDENT = f"{vocabulary.REFERS_BACK}|{signals.CHANGE}|{vocabulary.HEDGE}|latest"
 _OPENS_REMARK = vocabulary.NOT_NAMES - vocabulary.ARTICLES

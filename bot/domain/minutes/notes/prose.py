@@ -26,7 +26,8 @@ _OPENING = (
     r"|(?P<reason>.{1,200}?,? (?:so|and) |so |together "
     r"|(?:.{1,200} )?(?:also|(?:at|in) the end),? "
     r"|(?:on|about|for|given|concerning|regarding|in view of) [^,]{1,60}, "
-    r"|(?:as|since) the [^,]{1,60}, |for [^,]{1,40} )(?=we\b))?"
+    r"|(?:as|since) the [^,]{1,60}, |for [^,]{1,40} )(?=we\b)"
+    r"|.{1,200}?, (?:so|and) (?=the (?:group|team) ))?"
 )
 _MEANWHILE = (
     r"(?:['\u2019]ve| has| have| are| were| also| then| unanimously| ultimately"
@@ -88,16 +89,17 @@ _NO_MEETING_IN = re.compile(
     rf"|(?:we(?: will)?|(?:agreed|decided) to) (?:skip|cancel) (?:the )?{_MEETING_OF})"
 )
 _AGREED_TO = r"(?:[^:.]{1,80}: )?(?:agreed|decided) (?:not )?to \w+ \S"
+_FULL_NAME = r"[A-ZÀ-Þ]\w+(?: [A-ZÀ-Þ]\w+)?"
 _SPEAKER = re.compile(
-    r"\b([A-ZÀ-Þ]\w+(?: [A-ZÀ-Þ]\w+)?(?: and [A-ZÀ-Þ]\w+)?) "
+    rf"\b((?:(?:{_FULL_NAME}, ){{0,9}}{_FULL_NAME},? and )?{_FULL_NAME}) "
     r"(?:said|asked|confirmed|described|explained"
     r"|presented|proposed|reported|suggested|thanked|noted|raised|showed|mentioned"
     r"|shared|announced|welcomed|introduced|reviewed|offered|preferred|volunteered"
     r"|recommended|commented|expressed|stressed|questioned|observed|demonstrated"
     r"|discussed|summari[sz]ed|warned|argued|supported|clarified|inquired"
-    r"|highlighted|emphasi[sz]ed|outlined|pointed out|walked through)\b"
+    r"|highlighted|emphasi[sz]ed|outlined|pointed out|(?:walked|went) through)\b"
 )
-_WELCOMED = re.compile(r"\bwelcomed ([A-ZÀ-Þ]\w+(?: [A-ZÀ-Þ]\w+)?)\b(?!['\u2019])")
+_WELCOMED = re.compile(rf"\bwelcomed ({_FULL_NAME})\b(?!['\u2019])")
 _ALL_PRESENT = re.compile(
     r"(?im)(?:(?P<label>^\W{,4}(?:present|attendees|attendance|participants)\W{1,6})"
     r"|^|[.,:(] ?)"
@@ -111,6 +113,7 @@ _LISTS_ABSENTEES = re.compile(
     r"(?im)^\W{,4}(?:absent|missing|not \w+):\W{,4}(?!no(?:ne|body| one)\b|n/a)\w"
 )
 _SEVERAL_NAMES = re.compile(r"\b[A-ZÀ-Þ]\w+(?:(?:,|,? and| &)? [A-ZÀ-Þ]\w*)+")
+_BETWEEN_NAMES = re.compile(",? and |, | & ")
 _NO_ROLL_CALL = (
     f"{vocabulary.ABSENT}|{vocabulary.NOT_A_ROLL}|{vocabulary.UNDERTAKING}"
     "|not|no|without|ill|sick|missing|sorry|away|holidays?|vacation|leave"
@@ -382,11 +385,12 @@ def find_names_at_top(text: str) -> list[str]:
         if not vocabulary.mentions(_NO_ROLL_CALL, sentence)
         for names in _SEVERAL_NAMES.findall(sentence)
     )
-    found = (re.split(",? and |, | & ", names) for names in lists)
+    found = (_BETWEEN_NAMES.split(names) for names in lists)
     return [name for names in found if names[1:] for name in names]
 
 
 def find_speakers(text: str) -> list[str]:
     """Return the distinct names in phrases such as "Anna explained"."""
     subjects = (*_SPEAKER.findall(text), *_WELCOMED.findall(text))
-    return [*dict.fromkeys(name for each in subjects for name in each.split(" and "))]
+    names = (name for each in subjects for name in _BETWEEN_NAMES.split(each))
+    return [*dict.fromkeys(names)]

@@ -36,6 +36,7 @@ _GROUP_NAME = re.compile(
 _PLAIN_HEADING = re.compile(r"(?!AOB|Other|Misc)\w+(?: \w+){0,2}")
 _SUBJECT = re.compile(r"[A-ZÀ-Þ]\w+(?: [A-ZÀ-Þ]\w+)?(?=[ :])")
 _SAME_DATE = re.compile(r",? (?:by |with )?(?:the )?same (?:date|deadline)(?=\W*$)")
+_ARROW = re.compile(r"\w+ (?:[-=]>|→) ")
 _CONDITION = f"^(?:if|unless|in case|{vocabulary.HEDGE})"
 
 
@@ -137,6 +138,7 @@ class ProseTaskCollector:
         "Jo books the room" is ``planned`` as "Jo will book the room".
         """
         is_conditional = vocabulary.mentions(_CONDITION, sentence)
+        has_arrow = bool(planned and _ARROW.match(sentence))
         if planned and not is_commitment:
             sentence = planned
         is_dated = has_owner_and_deadline(sentence, self._reader)
@@ -144,6 +146,7 @@ class ProseTaskCollector:
             return [], []
         actions = [with_topic(each, topic) for each in self._reader.read_all(sentence)]
         action = actions[0]
+        is_dated |= has_arrow and self._reader.is_ahead(action)
         is_doubtful = (
             line.is_struck
             or is_conditional
