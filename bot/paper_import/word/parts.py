@@ -12,9 +12,11 @@ from bot.paper_import.outline import (
     Block,
     Outline,
     Part,
+    is_prompt,
     outline_of,
     split_at_anchors,
 )
+from bot.paper_import.sections import without_prompt
 from bot.paper_import.word.blocks import INLINE_FOOTNOTE, WordBlock, WordText, letters
 from bot.paper_import.word.rewriting import BlockEdits, apply_edits, label_footnotes
 
@@ -154,7 +156,8 @@ class WordDraft:
                 start, end = (index - offset for index in self._regions[piece])
                 own = edits.pop_range(start, end)
                 body = apply_edits(piece.body, old[start:end], own, scope=anchor)
-                body = body if piece.body else body.strip("\n")
+                if not piece.body:
+                    body = _upright(body.strip("\n"), old[:start][-1:])
                 texts[at] = replace(piece, body=body).with_markers
                 bounds += [start, end]
         bounds.append(len(old))
@@ -165,6 +168,12 @@ class WordDraft:
                 text = apply_edits(piece, old[start:end], own, scope=anchor)
                 texts[at] = text if text == piece else f"\n\n{text.strip()}\n\n"
         return "".join(texts)
+
+
+def _upright(body: str, above: Sequence[WordBlock]) -> str:
+    """Remove the italics that a text has inherited from the prompt ``above`` it."""
+    prompts = [block.text for block in above if is_prompt(block.text)]
+    return without_prompt(body, prompts[0]) if prompts else body
 
 
 def _as_blocks(blocks: Sequence[WordBlock]) -> list[Block]:

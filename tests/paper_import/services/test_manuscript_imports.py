@@ -394,6 +394,21 @@ def test_text_replacing_prompt_in_word_fills_section(new_paper, edit, expected):
     assert (plan.generated, plan.unplaced) == ((), "")
 
 
+@pytest.mark.parametrize("is_italic", [False, True])
+def test_paragraphs_typed_over_a_prompt_are_upright(new_paper, is_italic):
+    first = "Hospitals are full. Care at home works, but rarely survives the pilot."
+    second = "This paper shows four cases that did survive."
+    word = WordEditor(render_docx(new_paper.draft()).content)
+    word.replace("written: why", first)
+    added = word.document.add_paragraph()
+    added.add_run(second).italic = is_italic or None
+    word.find(first)._p.addnext(added._p)
+
+    import_upload(new_paper, word.save())
+
+    assert new_paper.body("introduction") == f"{first}\n\n{second}"
+
+
 @pytest.mark.essential
 def test_first_release_draft_imports_without_edition(new_paper):
     body = (_DATA / "first_release_draft.md").read_text("utf-8")
