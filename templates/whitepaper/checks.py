@@ -8,7 +8,7 @@ from typing import NamedTuple
 from slack_sdk.models.blocks import Block, ButtonElement
 from slack_sdk.models.views import View
 
-from bot.domain.common.permissions import Permission
+from bot.domain.common.permissions import Permission, who_may
 from bot.domain.practices.content import LABELS
 from bot.domain.whitepaper import Section, colours
 from bot.domain.whitepaper.coverage import Readiness
@@ -68,9 +68,7 @@ _TEXTS: Mapping[PaperProblem, str] = {
     PaperProblem.WRONG_QUOTATION: (
         "{name} quotes “{detail}”, but I can't find those words in {sources}."
     ),
-    PaperProblem.DEFAULT_TITLE: (
-        "The paper still has its default title. What should it be called?"
-    ),
+    PaperProblem.DEFAULT_TITLE: "The paper still has its default title.",
     PaperProblem.TITLE_IS_LINK: "{name}: the title is a link or a file name.",
     PaperProblem.TITLE_CUT_OFF: "{name}: the title looks cut off.",
     PaperProblem.OTHER_LANGUAGE: (
@@ -256,7 +254,7 @@ def blocks(readiness: Readiness, *, limit: int) -> list[Block]:
     rows: list[Block] = []
     may_confirm = Permission.PUBLISH_WHITEPAPER in readiness.allowed
     for position, item in enumerate(items[:limit]):
-        rows.append(section(item.as_mrkdwn(), _fix(item, readiness)))
+        rows.append(_with_fix(item, readiness))
         # A second block for every finding would not fit in a message.
         if item.withheld and may_confirm and position < PREVIEW:
             rows += row(_own_wording(item.withheld, readiness.sig_id))
@@ -297,11 +295,15 @@ def _own_wording(sentence: str, sig_id: int) -> ButtonElement:
     )
 
 
-def _fix(item: _Item, readiness: Readiness) -> ButtonElement | None:
-    """Return the button that fixes a finding, if the reader may use it."""
+def _with_fix(item: _Item, readiness: Readiness) -> Block:
+    """Return a finding with its button, or say who has one that an editor lacks."""
     permission = _PERMISSIONS.get(item.command, Permission.DRAFT_WHITEPAPER)
-    fix = command_button(item.label, item.command, readiness.sig_id)
-    return fix if permission in readiness.allowed else None
+    text = item.as_mrkdwn()
+    if permission in readiness.allowed:
+        return section(text, command_button(item.label, item.command, readiness.sig_id))
+    if item.command in _PERMISSIONS:
+        text += f" Only {wording.inside(who_may(permission))} can change this."
+    return section(text)
 
 
 def _all_items(readiness: Readiness) -> Iterator[_Item]:

@@ -53,6 +53,7 @@ def found(text):
         "Nearly 20 pilots and more than 50% fewer falls (P-1, P-2).",
         "Two lessons stand out in P-1, as Table 3 and Article 57 show.",
         "In 2028 the group will repeat P-1, as agreed on 14 June.",
+        "One case comes from Freiburg. It matters now because funding ends in 2028.",
         "Europe has 27 Member States. P-1 shows what one region can do.",
         "COVID-19 delayed P-2[^3], see https://example.org/2020/77.",
         "7. Wards open for 12 weeks (P-1).",

@@ -60,6 +60,8 @@ def test_check_names_cluster_with_button_for_leaders(paper, proposal):
         assert "Not listed as members until they're confirmed: Latvia." in report
     assert "/practice review" in for_chair
     assert "/practice review" not in for_editor
+    assert "Only the chair or secretariat can change this." in for_editor
+    assert "Only the chair" not in for_chair
 
 
 def test_internal_overview_can_include_cluster(paper, proposal):

@@ -44,6 +44,7 @@ _INTENTION = re.compile(
     r"\b(?:should|would|will|must|target|goal|recommends?|deserves?|"
     r"(?:aim|plan|want|hope|expect|intend)s? (?:is )?to)\b"
 )
+_EXPIRY = re.compile(r"\b(?:ends?|expires?|runs? out|is due) (?:in|by|after) 20\d\d")
 _PARTICULAR = re.compile(rf"^(?:The|One|Each) |\b(?:now|{prose.PAST_TENSE})\b")
 # For example a name and a similar figure, or the past tense, two shared words and a
 # similar figure. "Food waste is 30% of all waste" has only three clues.
@@ -189,7 +190,7 @@ def _wrong_figures(
             " ".join(index.names_in(clause.text))
         )
         cited = tuple(ref for ref, link in own.items() if link is Link.CITATION)
-        is_intention = _INTENTION.search(clause.text)
+        is_intention = _INTENTION.search(clause.text) or _EXPIRY.search(clause.text)
         for claim in filter(_is_checked, clause.figures):
             if is_intention and (claim.unit is Unit.YEAR or not cited):
                 continue
