@@ -77,7 +77,10 @@ _FINDINGS = re.compile(
     r"(\b(?:presented|showed) [^:.]+): (?!it\b|only |not |still )[^.]+"
 )
 _ENQUIRY = "^(?:contact|ask|call|talk|speak|approach)"
-_REPLY = re.compile(r", they (?:are|were|like|said|want|have) [^.]+")
+_REPLY = re.compile(
+    r", they (?:are|were|like|said|want|have) [^.]+"
+    r"|,? and \w+ (?:is|are) (?:interested|keen|willing)[^.]*"
+)
 _RESPONSES = re.compile(
     r"(?:,|\.| and(?: that)?|(?:,| and)(?: we)? (?:have|has|got|received)) \w+ "
     r"(?:answers|replies|responses|registrations|entries|views|visits|downloads)"

@@ -72,7 +72,7 @@ _GIVEN_UP = any_of(rf"""{_PASSIVE}dropped, drop(?!.* from), scrapp?(?:ed)?, aban
     (?:no longer|not) (?:needed|required|relevant|necessary)(?: any ?more)?""")
 # A meeting or a booking that is cancelled has to be arranged again.
 _ARRANGES = "meet visit call hold run host organise organize book reserve arrange find"
-_PARTICLE = r"(?: (?:out|a?round|in(?= the | his | her | our |\W*$)|up|off))?"
+_PARTICLE = r"(?: (?:out|a?round|in(?= the | his | her | our |\W*$)|up|off)\b)?"
 _AUXILIARIES = re.compile(
     r"(?i)\b(?:is|are|was|were|ha(?:s|ve|d)|been|went|ve|both|now|already|finally|also"
     r"|too|as well|just|since|meanwhile|today|yesterday|at last|obviously|work on"
@@ -192,7 +192,8 @@ def _phrases_around(
     before = _AUXILIARIES.sub("", verb.string[: verb.start()])
     after = _AUXILIARIES.sub("", verb.string[verb.end() :])
     if re.search(r"(?i)\b(?:the|an?) $", before):  # "the updated list"
-        if mentions(_HANDS_IN, verb.string) and " of " not in after:
+        is_own = " of " not in after or stems(after) <= stems(task)
+        if mentions(_HANDS_IN, verb.string) and is_own:
             yield after
         return
     preposition, _, rest = after.strip().partition(" ")

@@ -133,6 +133,17 @@ _GUIDE = "Write the guide for hospitals"
     ("task", "report", "progress"),
     [
         (_GUIDE, "Anna wrote the guide.", "DONE"),
+        (
+            "Draft the outline of the paper",
+            "Anna presented the finished outline of the paper.",
+            "DONE",
+        ),
+        (_GUIDE, "Anna presented the finished outline of the guide.", "UNCLEAR"),
+        (
+            "Contact two schools",
+            "Jo reported that he contacted both schools and one is interested.",
+            "DONE",
+        ),
         ("Send the poll", "Jo sent the poll and we have 31 answers so far.", "DONE"),
         ("Run the poll", "Jo ran the poll and we have 31 answers so far.", "UNCLEAR"),
         (_GUIDE, "Anna showed the guide. It is still a little long.", "PROBABLY_DONE"),

@@ -678,3 +678,29 @@ def test_arrow_between_a_member_and_a_dated_task_is_ticked(group):
     (item,) = draft_of(group, "- Anna -> catering offers, 10 March").items
 
     assert (item.text, item.selected) == ("Catering offers", True)
+
+
+def test_lines_in_lower_case_are_separate_notes(group):
+    talk = "long discussion on tablets for elderly patients, maybe ask them some day"
+
+    draft = draft_of(group, f"{talk}\nagreed to keep the poll open until end of March")
+
+    (item,) = draft.items
+    assert item.text == "Agreed to keep the poll open until end of March"
+    assert item.selected
+
+
+@pytest.mark.parametrize(
+    "text", ["White paper approved for publication", "Budget approved"]
+)
+def test_approval_without_a_verb_is_a_decision(group, text):
+    (item,) = draft_of(group, f"We talked.\n{text}.").items
+
+    assert (item.is_decision, item.selected, item.text) == (True, True, text)
+
+
+@pytest.mark.parametrize(
+    "text", ["Budget not approved.", "Their budget approved by the ministry."]
+)
+def test_other_approval_without_a_verb_is_not_ticked(group, text):
+    assert not any(item.selected for item in draft_of(group, text).items)

@@ -49,7 +49,7 @@ LIMITS = {
 LIMITS_AS_TICKED = {
     "whole meeting": 43,
     "done": 42,
-    "task": 24,
+    "task": 23,
     "decision": 21,
     "new date": 16,
     "dropped": 14,

@@ -254,9 +254,11 @@ def _continues(
     is_open = width in _WRAP_WIDTHS and not last.text.endswith((".", "!", "?", ")"))
     # After "ACTION: ..." in a wrapped e-mail, a capital is more often a name.
     is_labelled = is_mail and _LABEL.match(first.text) and not first.is_bullet
+    # Some people begin every line in lower case, and end none with a full stop.
+    is_terse = first.text[0].islower() and "." not in f"{last.text}{line.text}"
     is_same_sentence = (
         last.text.endswith(",")
-        or not line.text[0].isupper()
+        or not (line.text[0].isupper() or (is_terse and not first.is_bullet))
         or vocabulary.mentions(f"{vocabulary.HONORIFIC}$", last.text)
     )
     return is_open and bool(is_same_sentence or is_labelled)

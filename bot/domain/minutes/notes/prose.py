@@ -55,6 +55,7 @@ _IMPERSONAL = (
     r"|(?:^|so )we(?:'ll| will)? go (?:for|with)"
     r"|(?:^|(?:^|so |, )we(?:'re| are) )going with(?!.* to )"
     r"|^from now on(?=,? (?:we|all|the|meetings)\b)"
+    r"|^(?:white paper|paper|budget|work plan) approved(?= for publication|\.?$)"
     r"|^also agreed(?= that| to)"
     rf"|^(?:so |also )?(?:agreed|decided)"
     rf"(?= (?:that|we|on|no) (?!.*\b{vocabulary.OPINION}\b))"
