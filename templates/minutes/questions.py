@@ -209,6 +209,9 @@ def _who_came(view: NotesPreview, confirm: ButtonElement) -> Content:
     details = f"Expected: {present}"
     if expected.apologies:
         details += f"\nApologies: {preview_items.names(view, expected.apologies)}"
+    listed = {*expected.present, *expected.apologies}
+    if others := [key for key in view.clusters if key not in listed]:
+        details += f"\nNot included: {preview_items.names(view, others)}"
     return _asking("Who came?", details), row(confirm, choose)
 
 

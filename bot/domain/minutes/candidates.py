@@ -33,6 +33,10 @@ RELATED_SCORE = 0.5
 _MAX_OPTIONS = 90  # a menu in Slack has at most 100
 # These verbs fit any task that is carried over.
 _CARRYING_ON = keywords("finish complete finalise finalize continue")
+_FEW = r"(?:\d+|two|three|four|five)"
+_REMAINDER = re.compile(
+    rf"\b(?:{_FEW} )?(?:remaining|missing|outstanding|rest of)(?: {_FEW}\b)?"
+)
 
 
 class Fit(IntEnum):
@@ -293,7 +297,8 @@ class Comparison:
 
     def _is_shortened(self) -> bool:
         """Whether it has only some words of its owner's open action: "the chapter"."""
-        words = self._words - _CARRYING_ON
+        remainder = " ".join(_REMAINDER.findall(self.item.cells.text))
+        words = self._words - _CARRYING_ON - keywords(remainder)
         is_part = any(words <= each for each in self.candidate.wordings)
         is_earlier = not (self.candidate.is_own or self.candidate.is_later)
         is_pending = is_earlier and self.candidate.is_open

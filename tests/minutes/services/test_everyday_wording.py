@@ -704,3 +704,14 @@ def test_approval_without_a_verb_is_a_decision(group, text):
 )
 def test_other_approval_without_a_verb_is_not_ticked(group, text):
     assert not any(item.selected for item in draft_of(group, text).items)
+
+
+@pytest.mark.parametrize(
+    "text", ["present anna, piet\nwe talked", "notes\nAttendees Anna, Piet and Zora"]
+)
+def test_attendance_without_a_colon(group, text):
+    assert len(draft_of(group, text).attendance.present) == 2
+
+
+def test_task_to_present_something_names_no_attendees(group):
+    assert not draft_of(group, "present slides, budget and plan").strangers

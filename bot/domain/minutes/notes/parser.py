@@ -39,6 +39,7 @@ from bot.domain.minutes.notes.vocabulary import pattern
 
 _MEETING = re.compile(r"\bM-0*(\d{1,6})\b")
 _APOLOGIES_WITHOUT_COLON = re.compile(r"[.;] (?:Apologies|Apols)(?= [A-Z])")
+_PRESENT_WITHOUT_COLON = re.compile(r"(?im)^(?:present|attendees)(?= (\w+), \w)")
 _MET_WITH = re.compile(r"\A(We met[^.\n]{0,40}?) with (?=[A-Z]\w+(?: [A-Z]\w+)?, )")
 _FREE_TEXT = {Place.TITLE, Place.HEADING, Place.PROSE}
 _STATEMENTS = {Place.PROSE, Place.DECISION}
@@ -181,10 +182,17 @@ def _shows_presence(message: MailMessage, listed: Sequence[Attendee]) -> bool:
     return bool(first_name) and message.is_mail and thanks and not is_listed
 
 
+def _with_colon(label: re.Match[str], group: OwnerIndex | None) -> str:
+    """Make a label of "present" before a member's name, but not before "slides"."""
+    is_roll = group is not None and group.resolve(label[1]).owner is not None
+    return f"{label[0]}:" if is_roll else label[0]
+
+
 def _parse(
     message: MailMessage, *, held_on: date, group: OwnerIndex | None, is_day_known: bool
 ) -> ParsedNotes:
     body = _MET_WITH.sub(r"\1. Present were ", message.body)
+    body = _PRESENT_WITHOUT_COLON.sub(partial(_with_colon, group=group), body, count=1)
     lines = read_lines(_APOLOGIES_WITHOUT_COLON.sub(r"\g<0>:", body))
     # A memo's date is the meeting's, but one with a time is when an email was sent.
     memo_date = "" if ":" in message.date else message.date

@@ -1,8 +1,8 @@
-"""Recaps report finished work in indirect speech, often together with a decision."""
+"""How a Teams or Zoom recap reports work, decisions and who took part."""
 
 import pytest
 
-from support.meetings.monthly_minutes import after_first_minutes
+from support.meetings.monthly_minutes import after_first_minutes, shown
 
 pytestmark = pytest.mark.extended
 
@@ -12,7 +12,8 @@ FIRST = """Actions
 - Anna to circulate the speaker's slides by 1 February 2027
 - Piet to draft the workshop programme by 1 February 2027
 - Anna to collect three catering offers by 1 February 2027
-- Piet to book the room by 1 February 2027"""
+- Piet to book the room by 1 February 2027
+- Piet to collect the pilot contracts from the hospitals and file them in the folder"""
 GUIDE = "the translation of the guide into Dutch and German"
 SURVEY = "Piet confirmed that the survey was sent to the hospitals on 6 February"
 OFFERS = "Catering: Anna collected three catering offers"
@@ -82,3 +83,21 @@ def test_everyone_in_a_list_of_speakers_is_expected(group):
     text = "Workshop: Anna, Piet and Zora went through the plans for the workshop."
 
     assert len(group.preview(2, text).draft.expected.present) == 2
+
+
+@pytest.mark.parametrize(
+    "rest", ["the remaining two", "the 2 missing", "the rest of the"]
+)
+def test_rest_of_a_task_is_not_added_without_a_question(group, rest):
+    text = f"Follow-up tasks:\nContracts: Collect {rest} pilot contracts. (Piet)"
+
+    (item,) = group.preview(2, text).draft.items
+
+    assert [*item.choices] == [7]
+
+
+def test_question_on_attendance_names_who_is_left_out(group):
+    preview = shown(group.preview(2, "Anna explained the budget."))
+
+    assert "Not included: Lisbon Health Cluster" in preview
+    assert "Not included" not in shown(group.preview(2, "Anna and Piet preferred May."))
