@@ -3,7 +3,7 @@
 import uuid
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
-from datetime import datetime
+from datetime import date, datetime
 from itertools import chain
 from typing import Any
 
@@ -11,7 +11,14 @@ from sqlmodel import Session
 
 from bot.domain.common.errors import NotFoundError, StaleVersionError
 from bot.domain.common.references import RecordKind
-from bot.domain.meetings import AgendaItem, Attendance, Decision, Meeting, Votes
+from bot.domain.meetings import (
+    AgendaItem,
+    Attendance,
+    Decision,
+    Meeting,
+    MeetingStatus,
+    Votes,
+)
 from bot.domain.meetings.agendas import presentation_title
 from bot.domain.meetings.decisions import NOTES_SOURCE
 from bot.domain.meetings.reminders import MINUTES_FLAGGED_FOR
@@ -98,6 +105,13 @@ def last(session: Session, sig_id: int) -> Meeting | None:
     """Return the group's most recently created meeting, if any."""
     number = max(column(session, MeetingRow.number, sig_id=sig_id), default=0)
     return find(session, sig_id, number)
+
+
+def held_days(session: Session, sig_id: int) -> tuple[date, ...]:
+    """Return the days of the meetings that the group has held."""
+    status = MeetingStatus.HELD
+    starts = column(session, MeetingRow.starts_local, sig_id=sig_id, status=status)
+    return tuple(start.date() for start in starts)
 
 
 def find_by_id(session: Session, meeting_id: int) -> tuple[int, Meeting] | None:

@@ -7,7 +7,7 @@ from functools import partial
 
 from slack_sdk.models.blocks import Block
 
-from bot.domain.actions import ActionItem, ActionStatus, ActionView
+from bot.domain.actions import ActionStatus, ActionView
 from bot.domain.actions.lists import (
     ActionFilter,
     ActionList,
@@ -104,7 +104,7 @@ def _facts(view: ActionView, today: date) -> Iterator[str]:
     action = view.action
     yield f"*{action.ref}* {mrkdwn(truncate(action.title, SECTION_LIMIT // 4))}"
     yield _owner_line(view)
-    yield _due_line(action, today)
+    yield _due_line(view, today)
     if action.status is not ActionStatus.OPEN:
         reason = (
             f": {mrkdwn(truncate(action.reason, _ASIDE))}" if action.reason else "."
@@ -132,11 +132,12 @@ def _owner_line(view: ActionView) -> str:
     return f"Owner: {action_formatting.owner(view)}{suffix}."
 
 
-def _due_line(action: ActionItem, today: date) -> str:
+def _due_line(view: ActionView, today: date) -> str:
+    action = view.action
     if action.due_on is None:
         return f"{action_formatting.NEEDS_DATE}." if action.is_open else ""
     if not action.is_open:
-        late = " and completed late" if action.is_done_late else ""
+        late = " and completed late" if view.is_done_late else ""
         return f"It was due {long_date(action.due_on)}{late}."
     text = sentence_case(action_formatting.due(action, today))
     if action.snoozed_until is not None and action.snoozed_until > today:

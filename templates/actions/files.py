@@ -79,7 +79,7 @@ def cells(view: ActionView, today: date) -> Mapping[str, str]:
         action_formatting.STATES[action.status],
         "yes" if action.is_overdue(today) else "",
         _day(action.done_on),
-        "yes" if action.is_done_late else "",
+        "yes" if view.is_done_late else "",
         action.evidence or "",
         action.reason,
         _day(action.snoozed_until),

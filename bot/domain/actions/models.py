@@ -129,13 +129,22 @@ class ActionItem:
 
     @property
     def is_done_late(self) -> bool:
-        """Whether it was done after its due date."""
-        return bool(
-            self.status is ActionStatus.DONE
-            and self.done_on
-            and self.due_on
-            and self.done_on > self.due_on
-        )
+        """Whether it was done after its due date, regardless of meetings."""
+        is_done = self.status is ActionStatus.DONE
+        return is_done and was_late(self.done_on, self.due_on)
+
+
+def was_late(
+    done_on: date | None, due_on: date | None, meeting_days: Iterable[date] = ()
+) -> bool:
+    """Whether an action was closed after its due date, other than at the next meeting.
+
+    Minutes close an action on the meeting's day, however long ago it was finished.
+    """
+    if done_on is None or due_on is None:
+        return False
+    next_meeting = min((day for day in meeting_days if day >= due_on), default=None)
+    return done_on > due_on and done_on != next_meeting
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -146,7 +155,8 @@ class ActionView:
     co-owners' names and ``co_owner_user_ids`` their Slack ids, in the same order.
     ``people`` and ``clusters`` are the ids of the owner and co-owners, owner first. For
     ``copies``, see ``collapse_copies``. ``offered_to`` are the Slack ids of those who
-    will own it once they have joined.
+    will own it once they have joined. ``meeting_days`` are those of the meetings held,
+    where they decide whether it was late.
     """
 
     action: ActionItem
@@ -163,6 +173,15 @@ class ActionView:
     offered_to: tuple[str, ...] = ()
     done_by: str = ""
     done_by_user_id: str | None = None
+    meeting_days: tuple[date, ...] = ()
+
+    @property
+    def is_done_late(self) -> bool:
+        """Whether it is shown as completed late."""
+        action = self.action
+        return action.is_done_late and was_late(
+            action.done_on, action.due_on, self.meeting_days
+        )
 
     @property
     def numbers(self) -> tuple[int, ...]:

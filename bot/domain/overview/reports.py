@@ -11,6 +11,7 @@ from dataclasses import dataclass, field
 from datetime import date
 from zoneinfo import ZoneInfo
 
+from bot.domain.actions.models import was_late
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.group.clusters import Cluster, OrganisationStatus
 from bot.domain.meetings import Meeting, MeetingStatus
@@ -140,8 +141,8 @@ class ClosedAction:
 
     @property
     def is_late(self) -> bool:
-        """Whether it was completed after its due date, if it had one."""
-        return bool(self.done_on and self.due_on and self.done_on > self.due_on)
+        """Whether it was completed after its due date, regardless of meetings."""
+        return was_late(self.done_on, self.due_on)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -294,21 +295,6 @@ def _decision_days(records: ReportData, zone: ZoneInfo) -> dict[int, date]:
     }
 
 
-def _is_closed_at_next_meeting(action: ClosedAction, records: ReportData) -> bool:
-    """Whether it was closed at the first meeting since it was due.
-
-    Minutes close an action on the meeting's day, however long ago it was finished.
-    """
-    zone = ZoneInfo(records.zone)
-    days = (
-        meeting.starts_at.astimezone(zone).date()
-        for meeting in records.meetings
-        if meeting.status is MeetingStatus.HELD
-    )
-    since_due = (day for day in days if action.due_on and day >= action.due_on)
-    return action.done_on == min(since_due, default=None)
-
-
 def _counted_items(
     records: ReportData, year: int, held: Collection[int], adopted: list[Recommendation]
 ) -> Iterator[tuple[str, list[int | None]]]:
@@ -322,9 +308,14 @@ def _counted_items(
         contributors[shared.practice.number] = contributor
         years = _years(shared, ZoneInfo(records.zone))
         yield from ((name, [contributor]) for name in years if years[name] == year)
+    meeting_days = [
+        meeting.starts_local.date()
+        for meeting in records.meetings
+        if meeting.status is MeetingStatus.HELD
+    ]
     for action in records.actions:
         if action.done_on and action.done_on.year == year:
-            is_late = action.is_late and not _is_closed_at_next_meeting(action, records)
+            is_late = was_late(action.done_on, action.due_on, meeting_days)
             yield "closed_late" if is_late else "closed_in_time", [action.cluster_id]
     cluster_ids = {cluster.key: cluster.id for cluster in records.clusters}
     for item in adopted:

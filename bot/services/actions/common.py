@@ -38,6 +38,7 @@ from storage.actions import statements as statement_rows
 from storage.common import outbox
 from storage.group import members as member_rows
 from storage.group.directory import Directory, directory
+from storage.meetings import records as meeting_rows
 
 _EXPIRES_AFTER = timedelta(days=7)
 _CONFIRMS = {
@@ -174,6 +175,9 @@ def views_of(
     clusters = {key: row_id for row_id, key in parties.clusters.items()}
     users = {key: user_ids.get(row_id) for key, row_id in people.items()}
     offers = offer_rows.list_open(session, sig_id)
+    actions = tuple(actions)
+    may_be_late = any(action.is_done_late for action in actions)
+    meeting_days = meeting_rows.held_days(session, sig_id) if may_be_late else ()
 
     def to_view(action: ActionItem) -> ActionView:
         owner = action.owner or ""
@@ -196,6 +200,7 @@ def views_of(
                 for each in offers
                 if each.object_id == action.id and action.is_open
             ),
+            meeting_days=meeting_days if action.is_done_late else (),
         )
 
     return tuple(map(to_view, actions))
