@@ -19,6 +19,7 @@ from bot.domain.actions.statements import (
 )
 from bot.domain.minutes.drafts import NotesItem
 from bot.domain.minutes.history import History
+from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.duplicates import (
     DUPLICATE_SCORE,
     Keywords,
@@ -33,9 +34,9 @@ RELATED_SCORE = 0.5
 _MAX_OPTIONS = 90  # a menu in Slack has at most 100
 # These verbs fit any task that is carried over.
 _CARRYING_ON = keywords("finish complete finalise finalize continue")
-_FEW = r"(?:\d+|two|three|four|five)"
+_COUNT = rf"(?:\d+|{vocabulary.FEW})"
 _REMAINDER = re.compile(
-    rf"\b(?:{_FEW} )?(?:remaining|missing|outstanding|rest of)(?: {_FEW}\b)?"
+    rf"\b(?:{_COUNT} )?(?:remaining|missing|outstanding|rest of)(?: {_COUNT}\b)?"
 )
 
 

@@ -41,12 +41,12 @@ _DIGITS = re.compile(r"\b\d\b")
 _ALL = "all|each|every"
 # Before a word in lower case, so not the day in "3 May".
 _QUANTITY = re.compile(
-    r"(?<!all )\b(?i:\d+|one|two|three|four|five|six|seven|eight|nine|ten|twelve"
+    rf"(?<!all )\b(?i:\d+|{vocabulary.FEW}|seven|eight|nine|ten|twelve"
     r"|most|several|few)"
     r"(?= [a-z])(?! day| week| month| eur)"
 )
-_FEW = r"\d|one|two|three|four|five|six"
-_FRACTION = rf"so far|\d+(?= ?%)|({_FEW}) (?:out )?of (?:the )?(?!\1)(?:{_FEW})"
+_COUNT = rf"\d|{vocabulary.FEW}"
+_FRACTION = rf"so far|\d+(?= ?%)|({_COUNT}) (?:out )?of (?:the )?(?!\1)(?:{_COUNT})"
 _IN_PLACE = any_of("""in(?! on| the middle| touch| contact| charge), out, up, through,
     available, working(?! on)""")
 _OUTCOME = any_of(rf"""{signals.PAST}, {vocabulary.DONE}, ready, live, online, ok,

@@ -17,7 +17,7 @@ from bot.domain.minutes.notes.prose import (
     split_statements,
 )
 from bot.domain.minutes.notes.round_table import split_after_result
-from bot.domain.minutes.notes.vocabulary import mentions
+from bot.domain.minutes.notes.vocabulary import FEW, mentions
 from bot.domain.minutes.report_items import has_continuation, is_report, sets_task
 from bot.domain.minutes.status_lists import report_lines
 from bot.domain.minutes.task_words import overlaps, stems
@@ -45,7 +45,7 @@ _TOPIC_END = re.compile(r"[:,] | ->? ")
 # Dates and numbers say nothing about the subject, and "note" has the stem "no".
 _NO_SUBJECT = re.compile(
     rf"(?i)\b(?:{'|'.join(month_name[1:])}|next meeting"
-    r"|\w|not?|all|new|until|till|before|after|\d+|one|two|three|four|five|six)\b"
+    rf"|\w|not?|all|new|until|till|before|after|\d+|{FEW})\b"
 )
 _NAME = re.compile(r"\b(?:[A-ZÀ-Þ]\w*|m[ey])\b")
 

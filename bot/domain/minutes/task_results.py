@@ -84,7 +84,7 @@ _DAY = re.compile(
     rf"|(?<=since ){_MONTH}\w*|\d\d?[./] ?\d\d?\.?|{_WEEKDAY}"
     rf"|(?:last|this) (?:week|month|{_WEEKDAY})|(?<=since )(?:the )?last \w+)"
 )
-_SAYS = "says|said|reported|confirmed|mentioned|noted|stated|explained|announced"
+_SAYS = f"says|{vocabulary.SAID}"
 _BREAK = re.compile(
     r"[,;:.!()]| [-\u2013>]+ | and (?=\w+ [\w.]|\w+ed\b)| so | which | because "
     rf"| (?:{_SAYS}|shared|(?:told|informed)(?: the (?:group|team))?|me|us) that "

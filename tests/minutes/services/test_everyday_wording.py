@@ -164,6 +164,7 @@ def test_postponement_sets_the_new_date(group):
         "Actions\nOne-pager (Anna): ongoing, new deadline 1 March.": "2027-03-01",
         "One-pager: postponed to the next meeting.": "2027-03-12",
         "One-pager: postponed by two weeks.": "2027-02-26",
+        "One-pager: postponed by five weeks.": "2027-03-19",
         "A-2: Anna needs one more week.": "2027-02-19",
     }
     for text, day in cases.items():

@@ -47,7 +47,7 @@ HANDOVER = any_of(r"""(?:tak\w+|took|hand\w*) (?:\w+ ){0,3}?over, reassigned,
     taking (?:it|this), mov\w+ (?:it |this )?from,
     (?:pass\w*|gives?|goes|hands?) (?:it |this |from \w+ )(?:on |over )?to,
     (?:passes|(?:^|(?<=[-\d] )|(?<=so it ))goes|handed) to""")
-_AMOUNT = r"an?|one|two|three|four|six|\d"
+_AMOUNT = rf"an?|{vocabulary.FEW}|\d"
 # Captures the length of a delay, apart from any "more".
 EXTENSION = (
     rf"(?:(?:postponed|moved|extended|delayed|pushed)(?: back)? by ({_AMOUNT})"

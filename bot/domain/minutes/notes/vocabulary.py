@@ -28,6 +28,10 @@ def _words(source: str) -> re.Pattern[str]:
     return re.compile(rf"\b(?:{source})\b")
 
 
+# Small counts and the verbs of indirect speech, in English only.
+FEW = "one|two|three|four|five|six"
+SAID = "said|reported|confirmed|mentioned|noted|stated|explained|announced"
+
 # Item markers. The weak ones also have other meanings: "Task 3.2", "AI".
 ACTION = _any("""action[ -]?items?, action[ -]?points?, actions?, to[ -]?do'?s?,
     aktion(?:en)?, arbeitsauftrag, acties?, actiepunt(?:en)?, accion(?:es)?""")
@@ -209,7 +213,7 @@ NOT_A_PERSON = _any(f"""{ABSENT}, present, attendance, residents?, parishioners?
     quorum, public$, press$, meeting, minutes, agenda, welcome, opening, introductions?,
     report, business, declarations?, approval, order, matters, others, guests,
     ^(?:date|time)$, location, venue, position, role, title, ^[mo]be, ^phd, ^[js]r,
-    tagesordnung, begru(?:ss|ß)ung, beginn, ^(?:one|two|three|four|five|six|several|no),
+    tagesordnung, begru(?:ss|ß)ung, beginn, ^(?:{FEW}|several|no),
     ^there, following, ^ort, received, vacancy, protokoll, personen, personnes,
     seance""")
 
