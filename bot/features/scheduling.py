@@ -129,7 +129,8 @@ _COMMANDS = (
                 Effect.CHANGES,
                 "Schedule a meeting[ about “{text}”][ for {when}][ in {place}]"
                 "[ ({minutes} min)]",
-                arguments="[in {place}, ][{when}][, {minutes} min][ about {text}]",
+                arguments="[in {place}, ][{when}][, {minutes} min][ about {text}]"
+                "[ {url}]",
             ),
         ),
     ),

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Mapping
 
-from bot.domain.common.text import normalise_line
+from bot.domain.common.text import normalise_line, shorten
 from bot.domain.whitepaper.sections import WHOLE_PAPER, split_comment
 from bot.intents.catalogue import UNCLEAR, Catalogue, fill
 from bot.intents.choices import Choice, Invocation, Recognition, choice_for
@@ -25,7 +25,7 @@ from bot.intents.series_breaks import (
     new_schedule_in,
 )
 from bot.intents.slot_filling import describe_section
-from bot.intents.slots import REFERENCE, find_dates, in_english
+from bot.intents.slots import REFERENCE, URL, find_dates, in_english
 from bot.intents.vote_requests import (
     ENDING_A_VOTE,
     VOTE_REQUEST,
@@ -102,9 +102,7 @@ def recognise(
     comment = _requested_comment(text.strip())
     if comment and "comment" in catalogue.commands.get("/whitepaper", ()):
         return _typed_comment(*comment, catalogue)
-    line = with_references(
-        normalise_line(text[: _MAX_LENGTH * 4])[:_MAX_LENGTH].strip(" ¿¡")
-    )
+    line = with_references(_limited(text).strip(" ¿¡"))
     if invocation := _parse_command(line.strip(" .,;:!?"), catalogue):
         return Recognition(
             invocation.line, [Choice(invocation, f"Run {invocation.line}")]
@@ -147,6 +145,12 @@ def recognise(
     if recognition.guess:
         recognition = Recognition(recognition.guess, recognition.choices[:1])
     return recognition
+
+
+def _limited(text: str) -> str:
+    """Limit a request's length without counting its links, as half a link is broken."""
+    line = normalise_line(shorten(text, _MAX_LENGTH * 4))
+    return line[: _MAX_LENGTH + sum(map(len, URL.findall(line)))]
 
 
 def has_own_text(text: str) -> bool:

@@ -19,6 +19,7 @@ from bot.intents.time_slots import (
     read_time_slots,
     with_deadline_last,
     with_poll_title,
+    without_join_details,
 )
 from bot.intents.vote_requests import as_question, read_decision_slots
 
@@ -126,8 +127,11 @@ def _reason_to_cancel(line: str, tagged: str) -> str:
 def _read_slots(
     intent: Intent, line: str, context: Context | None
 ) -> tuple[str, Slots]:
+    url = next(iter(slots.URL.findall(line)), "")
+    line = without_join_details(line) if intent.name == "/meeting schedule" else line
     references = slots.REFERENCE.findall(line)
     values = {reference[0]: reference for reference in reversed(references)}
+    values["url"] = url
     if re.search("text|section|clusters", intent.line) or intent.name in SEARCHES:
         values["text"] = find_free_text(intent, line)
     # A date inside the free text belongs to that text.
@@ -259,7 +263,6 @@ def _simple_slots(intent: Intent, line: str, text: str) -> Slots:
         "filters": SEARCHES.get(intent.name, ""),
         "posting": "an offer" if values.get("side") == "new" else "a request",
         "person": mention[0] if mention else "",
-        "url": next(iter(slots.URL.findall(line)), ""),
         "year": next(iter(re.findall(r"\b20\d\d\b", line)), ""),
         "editions": " ".join(re.findall(r"\b\d+\.\d+\b", line)[:2]),
     }

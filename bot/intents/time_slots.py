@@ -6,7 +6,7 @@ from datetime import date
 from itertools import pairwise
 
 from bot.domain.common.dates import timezones
-from bot.domain.scheduling.typed_details import STARTING, read_details
+from bot.domain.scheduling.typed_details import PLATFORM, STARTING, read_details
 from bot.intents import slots
 from bot.intents.catalogue import Intent
 from bot.intents.context import Context, Slots
@@ -33,6 +33,22 @@ _KIND_OF_MEETING = re.compile(
     r"(?i)\b(?:organi[sz]e|schedule|book|plan|arrange|set up) an? "
     r"(?!(?:new |online )?(?:meeting|call|slot|date|time)\b)(\w.*)"
 )
+# Not in "a workshop on Teams licences".
+_ON_PLATFORM = re.compile(
+    rf"(?i) (?:on|via|in|over|using) {PLATFORM}"
+    r"(?=$|[,.:;?!]| (?:on|at|every|next|from|for|with)\b)"
+    rf"| {PLATFORM}(?= (?:meeting|call)s?\b)"
+)
+_JOIN_LINK = re.compile(
+    r"(?i)(?:[,.]? (?:(?:here|this|is|with|the|join|our|teams|zoom) )*link(?: is)?)?"
+    rf"[,:]? \(?(?:{slots.URL.pattern})\)?"
+)
+
+
+def without_join_details(line: str) -> str:
+    """Remove "on Teams" and the link, since the tagger takes them for the title."""
+    request, about, subject = _JOIN_LINK.sub("", line).partition(" about ")
+    return _ON_PLATFORM.sub("", request) + about + subject
 
 
 def read_later_period(line: str, context: Context | None) -> str:

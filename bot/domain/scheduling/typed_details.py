@@ -25,6 +25,7 @@ _QUOTED = r"[\"“„]([^\"“”]+)[\"“”]"
 _ABOUT = r"(?:(?<=\d)|(?<=min)) about (?!.*\d[:.]\d)([^|]*[^| ])"
 _PEOPLE = r"(?:\b(?:with|invite) )?(?<!\S)@[^\W\d][\w.-]*(?:(?:,| and)? @[\w.-]+)*"
 _IN_PERSON = r"\b(?:in[ -]person|on-?site|face[ -]to[ -]face|presential)\b"
+PLATFORM = r"(?:zoom|(?:ms |microsoft )?teams|google meet|webex)"
 # "2h" is a duration, but "14h" is a time.
 _DURATION = (
     r"(?<![\w:.])(\d{1,3} ?min(?:ute)?s?|\d(?:[.,]\d+)? ?(?:hour|hr)s?"
@@ -441,7 +442,7 @@ class _Reader:
                 )
             if re.fullmatch(r"(?:next )?(?:meeting)?", words):
                 continue
-            if re.fullmatch(r"(?i)online|(?:via |in )?(?:zoom|teams)", words):
+            if re.fullmatch(rf"(?i)online|(?:via |in )?{PLATFORM}", words):
                 self.values["mode"] = MeetingFormat.ONLINE.value
             elif place := re.fullmatch(
                 r"(?:in|location:?(?: to)?) ([A-Z].{,150})", words

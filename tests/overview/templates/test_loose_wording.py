@@ -24,6 +24,7 @@ CONTEXT = Context(
 )
 SERIES = "/meeting reminders"
 ADDRESS = "ingrid@fjordport.example"
+LINK = f"<https://teams.example/l/19%3ameeting_{'Ab3' * 100}%40thread.v2/0?p=1>"
 
 
 def offered(text):
@@ -391,3 +392,28 @@ def test_new_cluster_keeps_its_whole_name():
     assert offered("add a new cluster Health Valley Netherlands") == [
         "/sig clusters add Health Valley Netherlands"
     ]
+
+
+@pytest.mark.parametrize(
+    ("text", "details"),
+    [
+        ("Schedule a meeting on 9 March at 14:00 on Teams", ""),
+        ("Schedule a meeting via Zoom on 9 March at 14:00", ""),
+        ("Schedule a Teams meeting on 9 March at 14:00", ""),
+        ("Schedule a meeting on 9 March at 14:00 on Google Meet", ""),
+        (
+            "Schedule a meeting on 9 March at 14:00 about Zoom calls",
+            " about Zoom calls",
+        ),
+        (f"Schedule a meeting {LINK} on 9 March at 14:00", f" {LINK}"),
+        (f"Schedule a meeting on 9 March at 14:00 {LINK[:-1]}{'x' * 1200}>", ""),
+        (f"Schedule a meeting on 9 March at 14:00 on MS Teams {LINK}", f" {LINK}"),
+        (f"Schedule a meeting on 9 March at 14:00, link {LINK}", f" {LINK}"),
+        (
+            f"Schedule a meeting on 9 March at 14:00 about the budget {LINK}",
+            f" about the budget {LINK}",
+        ),
+    ],
+)
+def test_new_meeting_keeps_its_link_and_is_not_named_after_the_platform(text, details):
+    assert offered(text) == [f"/meeting schedule 9 March 2027 14:00{details}"]
