@@ -2,6 +2,7 @@
 
 from bot.domain.common.errors import UnavailableError
 from bot.domain.common.permissions import Permission
+from bot.domain.meetings.calendars import split_at_address
 from bot.services.email import subscriptions as subscription_service
 from bot.services.group import members
 from bot.slack.router import Request, Router
@@ -25,13 +26,11 @@ def mail_command(request: Request, _: str) -> None:
 
 def invite_command(request: Request, text: str) -> None:
     """Open the form for someone without Slack, with the details that were typed."""
-    words = text.split() or [""]
-    at = next((at for at, word in enumerate(words) if "@" in word), 0)
-    name = " ".join(words[:at]).rstrip(",:")
+    name, address, rest = split_at_address(text)
     request.require(Permission.MANAGE_MEMBERS)
     _require_mail(request)
-    unused, _, cluster = " ".join(words[at + 1 :]).partition("from ")
-    _open_invitation(request, words[at].strip("<>(),;."), name, cluster)
+    unused, _, cluster = rest.partition("from ")
+    _open_invitation(request, address, name, cluster)
     request.report_unused(unused.strip())
 
 

@@ -76,7 +76,6 @@ _COMMANDS = (
     Command(
         "/meeting guests",
         handler=calendars_handlers.guests_command,
-        takes=Takes.NOTHING,
         wordings=[Wording("invite", r".*\w@")],
         use_case=guests.list_guests,
         help="manage guests without Slack, who are invited by email",

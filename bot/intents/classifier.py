@@ -20,7 +20,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from bot.domain.common.folding import fold
-from bot.intents.slots import REFERENCE, URL, find_country, word_class
+from bot.intents.slots import EMAIL, REFERENCE, URL, find_country, word_class
 
 HERE = Path(__file__).parent
 MODEL_FILE = HERE / "learned.gz"
@@ -28,6 +28,10 @@ TOKEN = re.compile(
     rf"<@[^<>]*>|@\w+|{URL.pattern}|{REFERENCE.pattern}|[✅✔:?,]|\d+\.\d+"
     r"|[^\W_]+(?:['\u2019](?:t|s|re|ll|ve|m|d)\b)?",
     re.IGNORECASE,
+)
+# To the tagger an email address is one word, so that a slot never starts inside it.
+_TAGGED_TOKEN = re.compile(
+    rf"<mailto:[^<>]*>|{EMAIL.pattern}|{TOKEN.pattern}", re.IGNORECASE
 )
 UNKNOWN = "<unknown>"
 # Weights are stored as integers: multiplied by this factor.
@@ -211,7 +215,7 @@ def best_span(
 def tag(sentence: str, intent: str, *, is_required: bool) -> str:
     """Return the free-text slot of a request as written; empty if it has none."""
     trained = model()
-    tokens = list(TOKEN.finditer(sentence))
+    tokens = list(_TAGGED_TOKEN.finditer(sentence))
     rows = span_features([token[0] for token in tokens], intent, trained.frame_words)
     span = best_span(rows, trained.span_weights, is_required=is_required)
     if not span:

@@ -44,6 +44,10 @@ _QUESTION_WITH_COLON = re.compile(
     r"(?i)\bask (?:the |all |our ){,2}(?:clusters|members|group|every(?:one|body)) "
     r"(?:about |(?=wh\w+ |how |if ))([^:]+: .+)"
 )
+# Unless the meeting is named last, or the request ends politely.
+_AGENDA_WITH_COLON = re.compile(
+    r"(?i)\bagenda\b[^:]{,40}: (?!.*\b(?:meeting|call|M-\d+|please|thanks?)\b)(.+)"
+)
 _REST_OF_NAME = re.compile(r"(?: [A-ZÀ-Þ][\w-]*)*")
 _QUOTED = re.compile(r'["“„«] ?([^"“”«»]+?) ?["”“»]')
 _PREPOSITION = re.compile(r"^(?:about|sobre|sur|über|de(?:i|l|gli|ll[aeo])|su[il]) ")
@@ -86,6 +90,10 @@ def _stated_text(intent: Intent, line: str) -> str | None:
     """Return a text that the wording marks off, so that the tagger isn't needed."""
     if intent.name == "/decision …":
         return find_proposal(line)
+    if intent.name == "/meeting agenda …" and (
+        topic := _AGENDA_WITH_COLON.search(line)
+    ):
+        return topic[1]
     asked = _QUESTION_WITH_COLON.search(line)
     return asked[1] if asked and intent.name == "/sig ask" else None
 

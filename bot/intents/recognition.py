@@ -9,7 +9,7 @@ from bot.intents.catalogue import UNCLEAR, Catalogue, fill
 from bot.intents.choices import Choice, Invocation, Recognition, choice_for
 from bot.intents.classification import CHANGED_CLUSTER, classify_request
 from bot.intents.context import Context
-from bot.intents.invitations import recognise_member_by_email
+from bot.intents.invitations import recognise_guest_by_email, recognise_member_by_email
 from bot.intents.named_records import (
     for_all_copies,
     recognise_actions_to_cancel,
@@ -123,6 +123,7 @@ def recognise(
     recognition = (
         _series_change(line, catalogue, context)
         or _own_cluster(line, catalogue)
+        or recognise_guest_by_email(line, catalogue)
         or _digest_settings(line, catalogue)
         or _poll_as_survey(line, catalogue)
         or _ending_a_vote(line, catalogue, context)

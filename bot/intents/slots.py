@@ -23,6 +23,7 @@ from bot.intents.spelling import corrected
 
 REFERENCE = re.compile(r"(?<![\w-])[PMADR]-[1-9]\d{0,8}\b", re.IGNORECASE)
 URL = re.compile(r"<https?://[^<>]*>|https?://[^\s<>]+")
+EMAIL = re.compile(r"(?<![\w.+'-])[\w.+'-]+@[\w-]+(?:\.[\w-]+)+")
 MONTHS = tuple(month_name)[1:]
 WEEKDAYS = tuple(day_name)
 

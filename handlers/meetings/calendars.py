@@ -2,7 +2,7 @@
 
 from slack_sdk.models.views import View
 
-from bot.domain.meetings.calendars import CalendarFeed
+from bot.domain.meetings.calendars import CalendarFeed, split_at_address
 from bot.services.meetings import calendars, feeds, guests
 from bot.slack.router import Request, Router
 from handlers.group.buttons import group_button
@@ -62,12 +62,18 @@ def _show(request: Request, feed: CalendarFeed, *, instead: bool) -> None:
     )
 
 
-def guests_command(request: Request, _: str) -> None:
+def guests_command(request: Request, text: str) -> None:
+    """List the guests, or open the form for one whose address was typed."""
     guest_list = request.read(guests.list_guests)
-    can_send = request.deps.has_mail or guest_list.guests
-    request.reply(
-        guest_views.listing(guest_list) if can_send else guest_views.EMAIL_DISABLED
-    )
+    name, address, rest = split_at_address(text)
+    if "@" in address and request.deps.has_mail:
+        request.open_modal(_invitation(request, address, name))
+        request.report_unused(rest)
+    elif request.deps.has_mail or guest_list.guests:
+        request.reply(guest_views.listing(guest_list))
+        request.report_unused(text)
+    else:
+        request.reply(guest_views.EMAIL_DISABLED)
 
 
 def _invite(request: Request) -> None:
@@ -79,10 +85,9 @@ def _invite(request: Request) -> None:
         request.reply(guest_views.EMAIL_DISABLED)
 
 
-def _invitation(request: Request) -> View:
-    return guest_views.form(
-        RecordModalState(channel=request.channel), request.read(guests.form_options)
-    )
+def _invitation(request: Request, address: str = "", name: str = "") -> View:
+    state = RecordModalState(channel=request.channel)
+    return guest_views.form(state, request.read(guests.form_options), address, name)
 
 
 def _submit_invitation(request: Request) -> Post:

@@ -74,7 +74,9 @@ def listing(guest_list: EmailGuestList) -> Post:
     return Post.of(text, rows, more, invite)
 
 
-def form(state: RecordModalState, options: InvitationForm) -> View:
+def form(
+    state: RecordModalState, options: InvitationForm, address: str = "", name: str = ""
+) -> View:
     """Return the modal for inviting a guest by email."""
     clusters = {str(c.id): c.name for c in options.sponsors}
     only = next(iter(clusters)) if len(clusters) == 1 else None
@@ -85,8 +87,10 @@ def form(state: RecordModalState, options: InvitationForm) -> View:
     scope_hint = "For example, M-4, M-7. Leave empty for all meetings."
     blocks = (
         _INTRO,
-        required("email", "Email address", limit=EMAIL_LIMIT, hint=email_hint),
-        required("name", "Name or role", limit=NAME_LIMIT, hint=name_hint),
+        required(
+            "email", "Email address", value=address, limit=EMAIL_LIMIT, hint=email_hint
+        ),
+        required("name", "Name or role", value=name, limit=NAME_LIMIT, hint=name_hint),
         required("organisation", "Organisation", limit=ORGANISATION_LIMIT),
         forms.menu("sponsor", "Inviting cluster", clusters, only, required=True),
         required("purpose", "Reason for the invitation", limit=PURPOSE_LIMIT),

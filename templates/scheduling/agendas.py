@@ -334,7 +334,10 @@ def new_item_modal(
     if not options.may_order:
         head += " The chair decides what goes on the agenda."
     else:
-        head += " To add a whole agenda, send it to me as a direct message."
+        head += (
+            " To add a whole agenda, send it to me as a direct message, with one item "
+            "on each line."
+        )
     intro = [head]
     if len(text) > TITLE_LIMIT:
         intro += [

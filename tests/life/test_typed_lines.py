@@ -85,6 +85,13 @@ def test_invitation_says_how_to_add_someone_without_a_cluster(group):
     assert "/meeting guests" in str(chair.client.view)
 
 
+def test_guest_form_has_the_typed_name_and_address(group):
+    chair = group.chair.type("/meeting guests Ada Example ada@example.org")
+
+    values = read_values(chair.client.view)
+    assert (values["name"], values["email"]) == ("Ada Example", "ada@example.org")
+
+
 def test_extension_of_anothers_action_counts_from_its_due_date(group):
     group.member.type("/action I will update the website by 10 December").press(
         "Save.*"

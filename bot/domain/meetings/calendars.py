@@ -204,6 +204,17 @@ def _bare_address(text: str) -> str:
     return text if has_others else match["address"]
 
 
+def split_at_address(text: str) -> tuple[str, str, str]:
+    """Split a typed text into a name, an email address and the rest.
+
+    Without an "@", the first word is taken for a mistyped address.
+    """
+    words = text.split() or [""]
+    at = next((at for at, word in enumerate(words) if "@" in word), 0)
+    name = " ".join(words[:at]).rstrip(",:")
+    return name, words[at].strip("<>(),;."), " ".join(words[at + 1 :])
+
+
 def parse_email_address(text: str) -> str:
     """Validate an email address and make it safe for use in a header.
 

@@ -417,3 +417,48 @@ def test_new_cluster_keeps_its_whole_name():
 )
 def test_new_meeting_keeps_its_link_and_is_not_named_after_the_platform(text, details):
     assert offered(text) == [f"/meeting schedule 9 March 2027 14:00{details}"]
+
+
+@pytest.mark.parametrize(
+    ("text", "name"),
+    [
+        ("Invite {} to the March meeting", ""),
+        ("invite Dr Ada Example ({}) as a guest speaker in March", "Ada Example "),
+        ("Ada Example will join us as a guest, her email is {}", "Ada Example "),
+    ],
+)
+@pytest.mark.parametrize("address", [ADDRESS, f"<mailto:{ADDRESS}|{ADDRESS}>"])
+def test_guest_is_invited_with_name_and_address(text, name, address):
+    assert offered(text.format(address)) == [f"/meeting guests {name}{ADDRESS}"]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "I can't come to the meeting, write to {} instead",
+        "Bruno to invite {} as a speaker by Friday",
+        "don't invite {} to the meeting",
+        "add my email address {} to the meeting",
+    ],
+)
+def test_other_request_with_an_address_invites_no_guest(text):
+    assert "/meeting guests " not in str(offered(text.format(ADDRESS)))
+
+
+@pytest.mark.parametrize("address", [ADDRESS, f"<mailto:{ADDRESS}|{ADDRESS}>"])
+def test_task_keeps_an_email_address_whole(address):
+    task = f"Bruno to email {address} by Friday"
+
+    assert offered(f"Remind {task}") == [f"/action {task}"]
+
+
+@pytest.mark.parametrize(
+    ("text", "arguments"),
+    [
+        ("Agenda for March: budget, survey, AOB", "M-3 budget, survey, AOB"),
+        ("add to the agenda: survey launch, 20 min", "M-2 survey launch, 20 min"),
+        ("add to the agenda: the budget for the March meeting", "M-3 the budget"),
+    ],
+)
+def test_topic_after_a_colon_is_kept_whole(text, arguments):
+    assert offered(text) == [f"/meeting agenda {arguments}"]
