@@ -29,9 +29,16 @@ TOKEN = re.compile(
     r"|[^\W_]+(?:['\u2019](?:t|s|re|ll|ve|m|d)\b)?",
     re.IGNORECASE,
 )
-# To the tagger an email address is one word, so that a slot never starts inside it.
+# "Budget, staffing and the website", unless the first comma ends part of the request.
+_ENTRY = r"(?!(?:please|thanks|I|we|and|or)\b)(?:(?:the|an?|our) )?[^\W_][\w-]*"
+_LIST = (
+    r"(?!(?:\w+ )?(?:agenda|item|topic|meeting|call|action|task|decision|\w+day),)"
+    rf"{_ENTRY}(?:, {_ENTRY}(?: \w+)?)+,? (?:and|or|&) {_ENTRY}"
+)
+# To the tagger, an email address, an amount or a list is one word that no slot splits.
 _TAGGED_TOKEN = re.compile(
-    rf"<mailto:[^<>]*>|{EMAIL.pattern}|{TOKEN.pattern}", re.IGNORECASE
+    rf"<mailto:[^<>]*>|{EMAIL.pattern}|\d+(?:,\d+)+|{_LIST}|{TOKEN.pattern}",
+    re.IGNORECASE,
 )
 UNKNOWN = "<unknown>"
 # Weights are stored as integers: multiplied by this factor.

@@ -4,7 +4,7 @@ import re
 
 from bot.intents import classifier, slots
 from bot.intents.catalogue import Intent
-from bot.intents.vote_requests import VOTE_COUNT, find_proposal
+from bot.intents.vote_requests import CLOSING_REQUEST, VOTE_COUNT, find_proposal
 
 # The reason or evidence for these runs to the end of the request.
 _WITH_REASON = ("/meeting cancel", "/action cancel", "/action block", "/action done")
@@ -21,6 +21,8 @@ _STATEMENTS = (
     "/sig ask",
     "/practice new",
 )
+# The tagger tends to stop at a comma, but these texts run to the end of the sentence.
+_SENTENCES = (*_STATEMENTS, "/whitepaper recommend")
 _LAST_WORDS = re.compile(
     r"(?: (?!pl|thanks|to |teil|einrei|delen|indien"
     r"|da |para |à |bitte|svp|stp|por |per |graag)"
@@ -36,7 +38,7 @@ SEARCHES = {
 _QUESTION = re.compile(r"([^.!?]+)\?")
 AGENDA_TOPIC = re.compile(
     r"\b(?:put|add) (?!(?:it|this|that|an?|one|some\w*) )([^\d,:]+?)"
-    r" (?:on|onto|to) (?:the )?(?:next )?agenda\b",
+    rf" (?:on|onto|to) (?:the )?(?:(?:next|{'|'.join(slots.MONTHS)}) )?agenda\b",
     re.IGNORECASE,
 )
 # The words before the colon are part of the question.
@@ -48,6 +50,7 @@ _QUESTION_WITH_COLON = re.compile(
 _AGENDA_WITH_COLON = re.compile(
     r"(?i)\bagenda\b[^:]{,40}: (?!.*\b(?:meeting|call|M-\d+|please|thanks?)\b)(.+)"
 )
+_END_OF_STATEMENT = re.compile(rf"(?i){CLOSING_REQUEST}|[.?!](?: |$)")
 _REST_OF_NAME = re.compile(r"(?: [A-ZÀ-Þ][\w-]*)*")
 _QUOTED = re.compile(r'["“„«] ?([^"“”«»]+?) ?["”“»]')
 _PREPOSITION = re.compile(r"^(?:about|sobre|sur|über|de(?:i|l|gli|ll[aeo])|su[il]) ")
@@ -78,7 +81,7 @@ def find_free_text(intent: Intent, line: str) -> str:
         owner = text if label.endswith(text) else label
         prefix = f"{owner}: " if is_owner and intent.name == "/action …" else ""
         text = prefix + statement[:end]
-    text = _extend_text(intent, line, text)
+    text = _with_closing_bracket(line, _extend_text(intent, line, text))
     if intent.name == "/meeting agenda …":
         return _whole_topic(line, text)
     if intent.name == "/meeting cancel":
@@ -96,6 +99,13 @@ def _stated_text(intent: Intent, line: str) -> str | None:
         return topic[1]
     asked = _QUESTION_WITH_COLON.search(line)
     return asked[1] if asked and intent.name == "/sig ask" else None
+
+
+def _with_closing_bracket(line: str, text: str) -> str:
+    """Extend a text that ends inside brackets to their end."""
+    inside, bracket, _ = line.partition(text or "\0")[2].partition(")")
+    is_open = text.count("(") > text.count(")")
+    return text + inside + bracket if is_open and bracket else text
 
 
 def _whole_topic(line: str, text: str) -> str:
@@ -133,8 +143,18 @@ def _extend_text(intent: Intent, line: str, text: str) -> str:
         return f"{text}, {' '.join(votes)}"
     is_dated = intent.name in {"/action …", "/sig ask"}
     if text and is_dated and slots.find_dates(slots.in_english(rest)):
-        return text + rest
+        return text + re.split(f"(?i){CLOSING_REQUEST}", rest)[0]
+    return text + _last_words(intent, rest) if text else ""
+
+
+def _last_words(intent: Intent, rest: str) -> str:
+    """Return the words after the tagged text that still belong to it."""
+    clauses = _END_OF_STATEMENT.split(rest)[0]
+    is_title = intent.name == "/whitepaper title"
+    goes_on = clauses.startswith(",") and content_words(clauses)
+    if is_title or (goes_on and intent.name in _SENTENCES):
+        return clauses
     last_words = _LAST_WORDS.match(rest) if intent.name in _STATEMENTS else None
     if intent.name == "/sig clusters add":
         last_words = _REST_OF_NAME.match(rest)
-    return text + last_words[0] if text and last_words else text
+    return last_words[0] if last_words else ""

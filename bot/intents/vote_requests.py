@@ -3,13 +3,16 @@
 import re
 
 from bot.domain.decisions import NEW_VOTE, offers_alternatives, split_closing_day
+from bot.domain.surveys import DEFAULT_THEME
 from bot.intents import slots
 from bot.intents.context import Context, Slots
 from bot.intents.time_slots import format_day
 
 _CALL_FOR_PRACTICES = re.compile(
-    r"^(?:(?:send|share|submit|their|some|good|best) )*"
-    r"(?:practices|examples|cases) (?:about|on|of) "
+    r"(?i)(?:(?!.*\b(?:how|if|wh\w+) .*\b(?:for|send|share|submit) ).*?"
+    r"\b(?:for|send|share|submit) )?(?:(?:in|us|a|one|their|some|good|best) )*"
+    r"(?:(?:practices?|examples?|cases?) (?:about|on|of) (?P<theme>.+)"
+    r"|practices?(?P<closing> (?:by|until) .+)?)"
 )
 VOTE_COUNT = re.compile(
     r"\b\d\d? (?:to \d|(?:votes? )?(?:for|in favour|yes|no|against|abstentions?)\b)"
@@ -39,12 +42,13 @@ _CLOSING_DAY = (
     rf"(?:,? (?:{_DAY_NAME}|\d[\w./-]*|[a-z]{{3}}|next|this|of|week|month|tomorrow))+?"
 )
 VOTE_REQUEST = re.compile(
-    rf"(?i)(?:(?:{_LET_US}|{_ASKING})?(?:please )?{NEW_VOTE}|{_LET_US}vote|vote(?=:))"
+    rf"(?i)(?:(?:{_LET_US}|{_ASKING})?(?:please )?{NEW_VOTE}|{_LET_US}vote|vote(?=:)"
+    r"|(?:please )?put to (?:a|the) vote)"
     # "Can we vote until Friday?" asks about a vote that is already open.
     rf"(?:(?:(?<!we vote),? (?P<only_closing>{_CLOSING_DAY}))?"
     r"(?:,? (?:please|now))*[ .!?:]*"
     r"|(?: (?P<closing>(?:until|closing) [^:]{1,30}?))?"
-    r"(?: ?:| -| (?:on|about):?|(?= (?:whether|where|which|should|shall) )) "
+    r"(?: ?:| -| (?:on|about|that):?|(?= (?:whether|where|which|should|shall) )) "
     rf"(?!{_ABOUT_DATES}|(?:it|this|that|[A-Z]-\d+)\W*$)"
     # Without "whether", alternatives would read like one proposal.
     r"(?:whether (?!to |(?:.* )?or ))?(?P<proposal>.+))"
@@ -70,15 +74,25 @@ _PUT_TO_VOTE = re.compile(
 )
 _WHEN_OR_HOW = (
     r"(?:yesterday|today|\w+ly"
-    r"|(?:last|this|at|in|during|on(?! the | an? ))(?: \w+){1,3}?)"
+    r"|(?:last|this|at|in|by|during|on(?! the | an? ))(?: \w+){1,3}?)"
+)
+# What follows a task or a decision without being part of it.
+CLOSING_REQUEST = (
+    r"(?:[.,] (?:please|pls|thanks?|(?:can|could) you|no vote needed"
+    r"|(?:record|note|log|write|add|put) (?:it|this|that))\b| please\W*$)"
 )
 # The tagger would drop a word such as "all" from the decision, or stop at "vote".
 _STATED_DECISION = re.compile(
     r"(?i)(?:(?:please )?(?:(?:record|log|add|note) )?(?:(?:the|a|this|new) )*decision"
-    rf"(?::| that)|(?:(?!{VOTE_COUNT.pattern})[^:?]){{,60}}?"
+    rf"(?::| that| to)|(?:(?!{VOTE_COUNT.pattern})[^:?]){{,60}}?"
     rf"\b(?:decided|agreed|record)(?: {_WHEN_OR_HOW}){{,3}}"
-    r"(?: that|(?= (?:all|every|no|only) ))) (?P<decision>.+?)"
-    r"(?:[.,] (?:please|can you|no vote needed)\b[^.]*)?\.?"
+    r"(?: that| to|(?= (?:all|every|no|not to|only) ))) (?P<decision>.+?)"
+    rf"(?:{CLOSING_REQUEST}[^.]*)?\.?"
+)
+# In "We approved the budget, please record it", the verb is part of the decision.
+_DECISION_FIRST = re.compile(
+    r"(?i)(?P<decision>[^:]*\b(?:approved|accepted|adopted|rejected) .+?)"
+    rf"{CLOSING_REQUEST}[^.]*\.?"
 )
 
 
@@ -104,7 +118,7 @@ def find_proposal(line: str) -> str | None:
         return put["before"] or put["object"]
     if line.endswith("?") and ": " in line:
         return line.partition(": ")[2]
-    stated = _STATED_DECISION.fullmatch(line)
+    stated = _STATED_DECISION.fullmatch(line) or _DECISION_FIRST.fullmatch(line)
     return stated["decision"] if stated else None
 
 
@@ -143,4 +157,9 @@ def as_question(text: str, line: str) -> str:
     # Without this word, which the tagger may leave out, it would be a statement.
     if text and re.search(rf"(?i)\b(?:if|whether) {re.escape(text)}", line):
         return f"whether {text}"
-    return _CALL_FOR_PRACTICES.sub("practices about ", text)
+    # The tagger may have kept the words before the theme, or only the theme.
+    request = line.partition(text or "\0")[0] + text
+    call = _CALL_FOR_PRACTICES.fullmatch(text) or _CALL_FOR_PRACTICES.fullmatch(request)
+    if call is None:
+        return text
+    return f"practices about {call['theme'] or DEFAULT_THEME}{call['closing'] or ''}"

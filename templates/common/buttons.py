@@ -6,6 +6,7 @@ from collections.abc import Iterable, Mapping
 from slack_sdk.models.blocks import ButtonElement
 
 from bot.domain.common.permissions import Role
+from bot.domain.surveys import DEFAULT_THEME
 from templates.common import messages
 from templates.common.button_values import read_number, read_text
 from templates.common.help import Help, HelpLine
@@ -50,7 +51,7 @@ COMMANDS: Mapping[str, str] = {
     DRAFT: "/whitepaper draft",
     INBOX: "/practice review",
     SCHEDULE: "/meeting schedule",
-    ASK_FOR_PRACTICES: "/sig ask practices about what works well in your region",
+    ASK_FOR_PRACTICES: f"/sig ask practices about {DEFAULT_THEME}",
     **dict.fromkeys((*INTENT_ACTIONS, OPEN), ""),
 }
 

@@ -462,3 +462,46 @@ def test_task_keeps_an_email_address_whole(address):
 )
 def test_topic_after_a_colon_is_kept_whole(text, arguments):
     assert offered(text) == [f"/meeting agenda {arguments}"]
+
+
+@pytest.mark.parametrize(
+    ("frame", "text"),
+    [
+        ("Remind me to {}", "call Piet, Jo and Anna about the budget"),
+        ("remind {}", "Anna, Bruno and Clara to review the draft by Friday"),
+        ("add an action: {}", "Bruno checks the figures (section 3)"),
+        ("Add a to-do for {}", "David, he should check the venue, it has no lift"),
+        ("{}. Can you track that?", "Clara needs to send us the photos by Friday"),
+        ("Can we discuss {} at the next meeting?", "funding, staffing and the website"),
+        ("put {} on the agenda, 20 minutes and Clara presents", "staffing"),
+        ("Please add {} to the March agenda", "staffing"),
+        ("Schedule a meeting on 9 March at 14:00 about {}", "budget, staff and rooms"),
+        ("note that the group decided {}", "not to charge a fee"),
+        ("We decided by email to {}, record that", "postpone the survey until May"),
+        ("Record the decision to {}", "invite Norway, Iceland and Malta as observers"),
+        ("{}. Please record this decision", "The members approved the new budget"),
+        ("Please put to a vote that {}", "we admit Silesia, Poland, as a full member"),
+        ("Create a task to {}", "find a sponsor for the remaining 4,500"),
+        ("Recommendation: {}", "Regions should pay for monitoring, not only video"),
+        ("rename the white paper to {}", "Small providers, big steps"),
+        ("Change the title of the paper to {} please", "Care goes digital: a guide"),
+        ("Ask the clusters {}", "how they share cases of fraud with the police"),
+    ],
+)
+def test_text_in_a_request_is_kept_whole(frame, text):
+    choice, *_ = recognise(frame.format(text), CATALOGUE, CONTEXT).choices
+
+    assert f"“{text}”" in choice.label.replace("“me: ", "“")
+
+
+@pytest.mark.parametrize(
+    ("request_", "theme"),
+    [
+        ("send a good practice on cybersecurity", "cybersecurity"),
+        ("share a practice", "what works well in your region"),
+    ],
+)
+def test_call_for_practices_is_no_question(request_, theme):
+    (line,) = offered(f"Ask everyone to {request_} by 15 April")
+
+    assert line == f"/sig ask practices about {theme} by 15 April"
