@@ -99,6 +99,11 @@ _DRAFT_THE_PAPER = re.compile(
     r"(?i)(?:(?:can|could) you |let.s )?(?:please )?(?:re)?draft (?:the|our|a) "
     r"(?:white ?)?paper(?:,? (?:now|again|please))*\W*"
 )
+_WHO_IS_COMING = re.compile(
+    r"(?i)who(?:(?: is|.s| will be) (?:coming|attending|joining)| will (?:come|attend)"
+    r"| (?:still )?has ?n.?t (?:replied|answered)(?=.* (?:meeting|call|invitation)))"
+    r"\b(?!.*\b(?:poll|survey|vote|group|guests?)\b)[^.,;:!?]*\??"
+)
 _BARE_HANDOVER = re.compile(
     r"(?i)(?:\w+,? )?(?:t?here (?:you (?:go|are)|it is|they are)|attached|voil[aà])\W*"
 )
@@ -151,6 +156,7 @@ def classify_request(
     exact = "/sig members change" if _PUT_IN_CLUSTER.fullmatch(line) else exact
     exact = "/whitepaper draft" if _DRAFT_THE_PAPER.fullmatch(line) else exact
     exact = "/whitepaper publish" if _PUBLISH_THE_PAPER.fullmatch(line) else exact
+    exact = "/meeting rsvp" if _WHO_IS_COMING.fullmatch(line) else exact
     exact = "/sig privacy" if _DELETE_MY_DATA.search(line) else exact
     exact = "/action take" if _TAKE_OVER.match(line) else exact
     exact = "/action cancel" if REASON_THEN_CANCEL.fullmatch(line) else exact

@@ -505,3 +505,20 @@ def test_call_for_practices_is_no_question(request_, theme):
     (line,) = offered(f"Ask everyone to {request_} by 15 April")
 
     assert line == f"/sig ask practices about {theme} by 15 April"
+
+
+@pytest.mark.parametrize(
+    ("text", "meeting"),
+    [
+        ("who is coming next time?", "M-2"),
+        ("Who's joining the call in March", "M-3"),
+        ("who hasn't replied for the next meeting?", "M-2"),
+    ],
+)
+def test_question_about_replies_is_answered_at_once(text, meeting):
+    assert recognise(text, CATALOGUE, CONTEXT).is_sure
+    assert offered(text) == [f"/meeting rsvp {meeting}"]
+
+
+def test_question_about_a_poll_is_not_about_replies():
+    assert "rsvp" not in offered("who hasn't answered the meeting poll?")[0]
