@@ -43,7 +43,6 @@ _REMINDER_LEAD = timedelta(days=2)
 _REMINDER_DIVISOR = 3
 _SHORT_ANSWER = 60
 _UNTIL = re.compile(r"(.+?),? (?:until|by|bis|jusqu'au|hasta el) (.+)", re.IGNORECASE)
-DEFAULT_THEME = "what works well in your region"
 # Option values used by the survey modals.
 NAMED = "named"
 PRACTICES = "practices"

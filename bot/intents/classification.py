@@ -99,11 +99,28 @@ _DRAFT_THE_PAPER = re.compile(
     r"(?i)(?:(?:can|could) you |let.s )?(?:please )?(?:re)?draft (?:the|our|a) "
     r"(?:white ?)?paper(?:,? (?:now|again|please))*\W*"
 )
+_EDIT_IN_WORD = re.compile(
+    r"(?i)[^.,]*\bedit (?:the|our) (?:white ?)?(?:paper|draft) in Word\W*"
+)
 _WHO_IS_COMING = re.compile(
     r"(?i)who(?:(?: is|.s| will be) (?:coming|attending|joining)| will (?:come|attend)"
     r"| (?:still )?has ?n.?t (?:replied|answered)(?=.* (?:meeting|call|invitation)))"
     r"\b(?!.*\b(?:poll|survey|vote|group|guests?)\b)[^.,;:!?]*\??"
 )
+# Wordings that settle the intent without the classifier. The first that matches wins.
+_WORDINGS = {
+    "/decision …": VOTE_REQUEST.fullmatch,
+    "/action cancel": REASON_THEN_CANCEL.fullmatch,
+    "/action take": _TAKE_OVER.match,
+    "/sig privacy": _DELETE_MY_DATA.search,
+    "/meeting rsvp": _WHO_IS_COMING.fullmatch,
+    "/whitepaper export": _EDIT_IN_WORD.fullmatch,
+    "/whitepaper publish": _PUBLISH_THE_PAPER.fullmatch,
+    "/whitepaper draft": _DRAFT_THE_PAPER.fullmatch,
+    "/sig members change": _PUT_IN_CLUSTER.fullmatch,
+    "/meeting template": _TEMPLATE.search,
+    "/meeting agenda …": _AGENDA_REQUEST.fullmatch,
+}
 _BARE_HANDOVER = re.compile(
     r"(?i)(?:\w+,? )?(?:t?here (?:you (?:go|are)|it is|they are)|attached|voil[aà])\W*"
 )
@@ -151,17 +168,8 @@ def classify_request(
 
     as_command = f"/{line.lower()}"
     exact = as_command if as_command in intents else classifier.phrase_intent(words)
-    exact = "/meeting agenda …" if _AGENDA_REQUEST.fullmatch(line) else exact
-    exact = "/meeting template" if _TEMPLATE.search(line) else exact
-    exact = "/sig members change" if _PUT_IN_CLUSTER.fullmatch(line) else exact
-    exact = "/whitepaper draft" if _DRAFT_THE_PAPER.fullmatch(line) else exact
-    exact = "/whitepaper publish" if _PUBLISH_THE_PAPER.fullmatch(line) else exact
-    exact = "/meeting rsvp" if _WHO_IS_COMING.fullmatch(line) else exact
-    exact = "/sig privacy" if _DELETE_MY_DATA.search(line) else exact
-    exact = "/action take" if _TAKE_OVER.match(line) else exact
-    exact = "/action cancel" if REASON_THEN_CANCEL.fullmatch(line) else exact
+    exact = next((name for name, matches in _WORDINGS.items() if matches(line)), exact)
     is_vote = VOTE_REQUEST.fullmatch(line)
-    exact = "/decision …" if is_vote else exact
     if exact and possible(exact):
         predictions = [Prediction(exact, 1.0)]
     elif REFERENCE.fullmatch(line.strip(" .?!")):

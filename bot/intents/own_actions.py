@@ -70,7 +70,8 @@ def read_report(
     refs = sharing_most_words(line, titles)
     own_words = " ".join(titles[ref] for ref in refs).lower()
     subjects = _OTHER_SUBJECT.findall(line)
-    is_other = any(word.lower() not in own_words for word in subjects)
+    known = own_words or " ".join(titles.values()).lower()
+    is_other = any(word.lower() not in known for word in subjects)
     if refs and _OWN_DEADLINE.match(line):
         return Report(_SHOW, refs)
     if refs and (handover := _HANDOVER.search(line)):

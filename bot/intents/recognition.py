@@ -71,6 +71,11 @@ _OWN_CLUSTER = re.compile(
     r"|(?=.*\bcluster\b).*\b(?:put|move) me (?:in|to|into)\b"
     rf"|I(?:.ve)? {CHANGED_CLUSTER}"
 )
+_CIRCULATE = re.compile(
+    r"(?i)(?:(?:can|could) you )?(?:please )?(?:send|share|circulate) (?:the|our) "
+    r"(?:white ?)?(?:paper|draft)(?: (?:to|with) (?!me\b)[\w ]+?)? "
+    r"for (?:comments?|feedback|review)(?P<deadline> (?:until|by) [^,?]+)?\W*"
+)
 _BALLOT = re.compile(r"\b(?:poll|survey|vote)\b")
 _PROMISE = re.compile(
     r"(?!(?:Who|What|It|This|That|We|You|They|He|She) )(?:[A-Z]\w+ ){1,2}will "
@@ -124,6 +129,7 @@ def recognise(
         _series_change(line, catalogue, context)
         or _own_cluster(line, catalogue)
         or recognise_guest_by_email(line, catalogue)
+        or _call_for_comments(line, catalogue)
         or _digest_settings(line, catalogue)
         or _poll_as_survey(line, catalogue)
         or _ending_a_vote(line, catalogue, context)
@@ -211,6 +217,17 @@ def _own_cluster(line: str, catalogue: Catalogue) -> Recognition | None:
         return None
     invocation = Invocation("/sig", "members cluster")
     return Recognition(invocation.line, [Choice(invocation, "Select your cluster")])
+
+
+def _call_for_comments(line: str, catalogue: Catalogue) -> Recognition | None:
+    """Recognise "send the draft to the members for comments"."""
+    request = _CIRCULATE.fullmatch(line)
+    if request is None or "/whitepaper" not in catalogue.commands:
+        return None
+    about = f"circulate{request['deadline'] or ''}"
+    invocation = Invocation("/whitepaper", about, asks_first=True)
+    label = "Request comments on the white paper"
+    return Recognition(invocation.line, [Choice(invocation, label)])
 
 
 def _digest_settings(line: str, catalogue: Catalogue) -> Recognition | None:

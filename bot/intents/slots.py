@@ -159,7 +159,8 @@ _KEYWORDS = {
   : ^(am|did|have)_i ^how ^wh?ich ^what(?!_a_) ^why ^did ^welche* ^quels ^quali ^welke
  : ^(is|are|will|does|has)(?=_(?!i_|be_|not_|attend|join|come|miss|skip|it_|try))
 substitute: instead replac* stand_in substitut* my_place deputy vertr[ei]t* remplac*
-substitute  : represents?
+substitute  : represents? (attend|come|join)s?_for_me
+substitute   : (cant|cannot|not)_.+colleague_(\w+_){,2}(will(?!_not)|comes|attends)
 substitute : sustitu* mio_posto sostitu* vervang* mijn_plaats zastap* zastep*
 maybe: maybe perhaps might not_sure probably vielleicht peut-etre quizas? tal_vez forse
 maybe : misschien moze try_to

@@ -16,7 +16,8 @@ _MIN_WORD = 3
 # A single word in common is enough only if it is this share of the title.
 _MIN_SHARE = 1 / 3
 # Requests use these whichever record they are about.
-_COMMON = "white paper next last meeting group cluster member practice recommendation"
+_COMMON = """white paper next last meeting group cluster member practice recommendation
+    one two three week month"""
 
 
 class NamedAction(NamedTuple):

@@ -2,8 +2,8 @@
 
 import re
 
+from bot.domain.common.command_words import DEFAULT_THEME
 from bot.domain.decisions import NEW_VOTE, offers_alternatives, split_closing_day
-from bot.domain.surveys import DEFAULT_THEME
 from bot.intents import slots
 from bot.intents.context import Context, Slots
 from bot.intents.time_slots import format_day

@@ -5,8 +5,8 @@ from collections.abc import Iterable, Mapping
 
 from slack_sdk.models.blocks import ButtonElement
 
+from bot.domain.common.command_words import DEFAULT_THEME
 from bot.domain.common.permissions import Role
-from bot.domain.surveys import DEFAULT_THEME
 from templates.common import messages
 from templates.common.button_values import read_number, read_text
 from templates.common.help import Help, HelpLine

@@ -24,6 +24,8 @@ END = r"[.!?]*$"
 BY_PERIOD = r"(?:by |for |of |with )?(?!next )\w+ (?:day|week|month)s?$"
 # Without punctuation, "Finish 1 slide" is a task.
 COMMENT = r"$|[.,:;(!\u2013\u2014-]|<?http|thank|sent\b|(?:[\d ,&]|and|to|A-)+$"
+# For a call for practices that names no theme.
+DEFAULT_THEME = "what works well in your region"
 
 
 class Takes(Enum):

@@ -522,3 +522,42 @@ def test_question_about_replies_is_answered_at_once(text, meeting):
 
 def test_question_about_a_poll_is_not_about_replies():
     assert "rsvp" not in offered("who hasn't answered the meeting poll?")[0]
+
+
+@pytest.mark.parametrize(
+    ("text", "command"),
+    [
+        (
+            "pls move next meeting one week later",
+            "/meeting move M-2 to 16 February 2027 10:00",
+        ),
+        (
+            "I need more time for practice, until 30 April",
+            "/action due A-4 30 April 2027",
+        ),
+        (
+            "My colleague Rita will attend for me in March",
+            "/meeting rsvp M-3 substitute",
+        ),
+        (
+            "I cannot come in March, my colleague Rita will come",
+            "/meeting rsvp M-3 substitute",
+        ),
+        (
+            "I cannot come in March, my colleague will not either",
+            "/meeting rsvp M-3 no",
+        ),
+        ("I want to edit the paper in Word", "/whitepaper export docx"),
+        (
+            "send the draft to the members for comments until 30 March",
+            "/whitepaper circulate until 30 March",
+        ),
+    ],
+)
+def test_ordinary_request_from_someone_who_owes_a_practice(text, command):
+    context = replace(CONTEXT, own_actions={"A-4": "Submit one good practice"})
+
+    recognition = recognise(text, CATALOGUE, context)
+
+    assert recognition.is_sure
+    assert recognition.choices[0].invocation.line == command
