@@ -281,11 +281,12 @@ def _names_for(request: Request, *user_ids: str) -> SlackNames:
 
 def _propose(request: Request, text: str) -> None:
     """Preview a typed action item, or open the modal if it exceeds a limit."""
-    body = request.args.body
+    # A message has no trigger, but is only ever answered once.
+    trigger = request.args.body.get("trigger_id") or uuid.uuid4().hex
     text = drafts.with_owner_first(text)
     names = owner_names(request)
     parsed = request.read(creation.interpret, text=text, names=names)
-    source = f"typed:{uuid.uuid5(uuid.NAMESPACE_OID, body['trigger_id']).hex}"
+    source = f"typed:{uuid.uuid5(uuid.NAMESPACE_OID, trigger).hex}"
     co_owners = len(parsed.draft.co_owners)
     if 0 < len(parsed.full_title) <= MAX_TITLE and co_owners <= MAX_CO_OWNERS:
         request.reply(

@@ -33,7 +33,7 @@ TOKEN = re.compile(
 _ENTRY = r"(?!(?:please|thanks|I|we|and|or)\b)(?:(?:the|an?|our) )?[^\W_][\w-]*"
 _LIST = (
     r"(?!(?:\w+ )?(?:agenda|item|topic|meeting|call|action|task|decision|\w+day),)"
-    rf"{_ENTRY}(?:, {_ENTRY}(?: \w+)?)+,? (?:and|or|&) {_ENTRY}"
+    rf"{_ENTRY}(?>, {_ENTRY}(?: (?!(?:and|or) )\w+)?)+,? (?:and|or|&) {_ENTRY}"
 )
 # To the tagger, an email address, an amount or a list is one word that no slot splits.
 _TAGGED_TOKEN = re.compile(

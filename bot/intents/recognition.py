@@ -7,8 +7,9 @@ from bot.domain.common.text import normalise_line, shorten
 from bot.domain.whitepaper.sections import WHOLE_PAPER, split_comment
 from bot.intents.catalogue import UNCLEAR, Catalogue, fill
 from bot.intents.choices import Choice, Invocation, Recognition, choice_for
-from bot.intents.classification import CHANGED_CLUSTER, classify_request
+from bot.intents.classification import classify_request
 from bot.intents.context import Context
+from bot.intents.fixed_requests import recognise_fixed_request
 from bot.intents.invitations import recognise_guest_by_email, recognise_member_by_email
 from bot.intents.named_records import (
     for_all_copies,
@@ -42,9 +43,6 @@ _SALUTATION = re.compile(
     r" (?=\S+ \S+ \S)",
     re.IGNORECASE,
 )
-_DIGEST = re.compile(
-    r"(?i)(?:my |the )?(?:weekly )?digests?(?: (?:settings?|on|off))?\W*"
-)
 _THANKS = re.compile(r"(?i)(?<=\?) (?:many )?thank(?:s| you)(?: \w+){,2}\W*$")
 NOT_SUBMITTED = re.compile(
     r"(?i)(?:who|which clusters?) (?:still )?(?:has|have|did) ?(?:still )?n.?t "
@@ -63,18 +61,6 @@ _COMMENT_REQUEST = re.compile(
     rf"(?=(?:(?:the )?{WHOLE_PAPER}|[^:,]{{,60}}?"
     r"\b(?:section|chapter|foreword|introduction|summary|conclusions)\b[^:,]{,60}?)"
     r"(?: ?:| [\u2013-])\s)(?P<rest>.{1,1600})"
-)
-_OWN_CLUSTER = re.compile(
-    r"(?i)(?:my|our) cluster is (?:called )?(?-i:[A-Z])"
-    r"|(?:.*\b(?:add|change|choose|select|set) my|change) cluster(?: to .+|\W*$)"
-    r"|I(?:.ve| have)? changed (?:jobs?|employers?), I(?:.m| am) now (?:with|at|in) "
-    r"|(?=.*\bcluster\b).*\b(?:put|move) me (?:in|to|into)\b"
-    rf"|I(?:.ve)? {CHANGED_CLUSTER}"
-)
-_CIRCULATE = re.compile(
-    r"(?i)(?:(?:can|could) you )?(?:please )?(?:send|share|circulate) (?:the|our) "
-    r"(?:white ?)?(?:paper|draft)(?: (?:to|with) (?!me\b)[\w ]+?)? "
-    r"for (?:comments?|feedback|review)(?P<deadline> (?:until|by) [^,?]+)?\W*"
 )
 _BALLOT = re.compile(r"\b(?:poll|survey|vote)\b")
 _PROMISE = re.compile(
@@ -118,6 +104,14 @@ def recognise(
             return Recognition(UNCLEAR)
         catalogue = catalogue._replace(commands={command: catalogue.commands[command]})
     line = with_whether(_THANKS.sub("", _SALUTATION.sub("", line)))
+    return recognise_fixed_request(line, catalogue) or _recognise_sentence(
+        line, catalogue, context
+    )
+
+
+def _recognise_sentence(
+    line: str, catalogue: Catalogue, context: Context | None
+) -> Recognition:
     if context and (chased := _chased(line, context.managed_actions)):
         # The command asks before it sends anything.
         invocation = Invocation("/action", f"remind {chased}")
@@ -127,10 +121,7 @@ def recognise(
         return Recognition(name, [choice_for(name, "", catalogue, context)])
     recognition = (
         _series_change(line, catalogue, context)
-        or _own_cluster(line, catalogue)
         or recognise_guest_by_email(line, catalogue)
-        or _call_for_comments(line, catalogue)
-        or _digest_settings(line, catalogue)
         or _poll_as_survey(line, catalogue)
         or _ending_a_vote(line, catalogue, context)
         or recognise_mistaken_decision(line, catalogue, context)
@@ -209,33 +200,6 @@ def _series_change(
         return None
     invocation = Invocation("/meeting", about, asks_first=True)
     return Recognition(invocation.line, [Choice(invocation, label)])
-
-
-def _own_cluster(line: str, catalogue: Catalogue) -> Recognition | None:
-    """Recognise "my cluster is North Bay" as a wish to select it."""
-    if not _OWN_CLUSTER.match(line) or "/sig" not in catalogue.commands:
-        return None
-    invocation = Invocation("/sig", "members cluster")
-    return Recognition(invocation.line, [Choice(invocation, "Select your cluster")])
-
-
-def _call_for_comments(line: str, catalogue: Catalogue) -> Recognition | None:
-    """Recognise "send the draft to the members for comments"."""
-    request = _CIRCULATE.fullmatch(line)
-    if request is None or "/whitepaper" not in catalogue.commands:
-        return None
-    about = f"circulate{request['deadline'] or ''}"
-    invocation = Invocation("/whitepaper", about, asks_first=True)
-    label = "Request comments on the white paper"
-    return Recognition(invocation.line, [Choice(invocation, label)])
-
-
-def _digest_settings(line: str, catalogue: Catalogue) -> Recognition | None:
-    """Recognise "digest" as a wish to see its settings."""
-    if not _DIGEST.fullmatch(line) or "/action" not in catalogue.commands:
-        return None
-    invocation = Invocation("/action", "reminders")
-    return Recognition(invocation.line, [Choice(invocation, "Show your reminders")])
 
 
 def _poll_as_survey(line: str, catalogue: Catalogue) -> Recognition | None:

@@ -37,6 +37,7 @@ from templates.overview.home import summary
 
 _MAX_GROUPS = 20
 _SHARE = "/practice new"
+_NEW_ACTION = "/action …"
 _COVERING_NOTE = re.compile(r"(?i)\b(?:here|attached|above|this is)\b")
 # "Cancel the booking from A-1" may well be a new task.
 _IN_PASSING = re.compile(r"(?i)\b(?:from|about|in) A-\d+")
@@ -317,6 +318,8 @@ def _immediate(request: Request, recognition: Recognition) -> Invocation | None:
     choice = recognition.choices[0]
     if recognition.intent == _SHARE and request.args.body.get("trigger_id"):
         return choice.invocation  # it only opens a form
+    if recognition.intent == _NEW_ACTION and not recognition.choices[1:]:
+        return choice.invocation  # its preview is the confirmation
     return (
         None if choice.invocation.asks_first or choice.unmatched else choice.invocation
     )

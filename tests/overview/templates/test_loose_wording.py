@@ -532,10 +532,6 @@ def test_question_about_a_poll_is_not_about_replies():
             "/meeting move M-2 to 16 February 2027 10:00",
         ),
         (
-            "I need more time for practice, until 30 April",
-            "/action due A-4 30 April 2027",
-        ),
-        (
             "My colleague Rita will attend for me in March",
             "/meeting rsvp M-3 substitute",
         ),
@@ -554,10 +550,43 @@ def test_question_about_a_poll_is_not_about_replies():
         ),
     ],
 )
-def test_ordinary_request_from_someone_who_owes_a_practice(text, command):
-    context = replace(CONTEXT, own_actions={"A-4": "Submit one good practice"})
+def test_ordinary_request_from_someone_with_open_actions(text, command):
+    actions = {"A-4": "Submit one good practice", "A-5": "Review the draft"}
+    context = replace(CONTEXT, own_actions=actions)
 
     recognition = recognise(text, CATALOGUE, context)
 
     assert recognition.is_sure
     assert recognition.choices[0].invocation.line == command
+
+
+@pytest.mark.parametrize(
+    ("text", "command"),
+    [
+        ("new action", "/action"),
+        ("I want to add an action", "/action"),
+        ("can you add a task?", "/action"),
+        ("record a decision", "/decision"),
+        ("new vote", "/decision written vote"),
+        ("new survey", "/sig ask"),
+        ("add an agenda item", "/meeting agenda"),
+        ("add a section please", "/whitepaper outline"),
+    ],
+)
+def test_request_for_something_new_needs_no_text(text, command):
+    assert offered(text) == [command]
+
+
+def test_more_time_for_the_practice_is_about_the_action_to_submit_one():
+    context = replace(CONTEXT, own_actions={"A-4": "Submit one good practice"})
+    text = "I need more time for practice, until 30 April"
+
+    (choice,) = recognise(text, CATALOGUE, context).choices
+
+    assert choice.invocation.line == "/action due A-4 30 April 2027"
+
+
+def test_list_without_an_end_is_read_without_backtracking():
+    (line,) = offered("Remind me to call Piet" + ", a b" * 50)
+
+    assert line.startswith("/action me: call Piet, a b")

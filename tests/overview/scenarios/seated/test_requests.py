@@ -342,8 +342,9 @@ def test_new_name_is_prefilled_in_form(chair, text, name):
     "text", ["remind me to call the printer", "I will call the printer by Friday"]
 )
 def test_action_request_for_oneself(member, text):
-    preview = member.press(member.say(text), "Yes")
+    preview = member.say(text)
 
+    assert "Nothing has been saved yet" in str(preview.blocks)
     assert "<@UMEMBER>" in str(preview.blocks)
     assert "call the printer" in preview.text.lower()
 
@@ -353,7 +354,7 @@ def test_action_request_for_oneself(member, text):
     ["task for all: check your profile", "every cluster must send a logo by Friday"],
 )
 def test_action_request_for_all_clusters(chair, meeting, text):
-    preview = chair.press(chair.say(text), "Yes")
+    preview = chair.say(text)
 
     assert "*Owner:* every cluster" in str(preview.blocks)
 
