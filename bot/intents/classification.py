@@ -107,6 +107,11 @@ _WHO_IS_COMING = re.compile(
     r"| (?:still )?has ?n.?t (?:replied|answered)(?=.* (?:meeting|call|invitation)))"
     r"\b(?!.*\b(?:poll|survey|vote|group|guests?)\b)[^.,;:!?]*\??"
 )
+# The format alone would ask for the white paper.
+_MINUTES_AS_FILE = re.compile(
+    r"(?i)(?!.*\b(?:template|blank|empty)\b)[^.,]*\b(?:me|need|download|export) "
+    r"[^.,]*\bminutes\b[^.,]* (?:as|in) (?:an? )?(?:pdf|word)\b[^.,]*\W*"
+)
 # Wordings that settle the intent without the classifier. The first that matches wins.
 _WORDINGS = {
     "/decision …": VOTE_REQUEST.fullmatch,
@@ -118,6 +123,7 @@ _WORDINGS = {
     "/whitepaper publish": _PUBLISH_THE_PAPER.fullmatch,
     "/whitepaper draft": _DRAFT_THE_PAPER.fullmatch,
     "/sig members change": _PUT_IN_CLUSTER.fullmatch,
+    "/meeting minutes": _MINUTES_AS_FILE.fullmatch,
     "/meeting template": _TEMPLATE.search,
     "/meeting agenda …": _AGENDA_REQUEST.fullmatch,
 }

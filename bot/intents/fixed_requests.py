@@ -12,6 +12,7 @@ _ASKING = (
     r"(?:please )?"
 )
 _NEW = rf"{_ASKING}(?:(?:add|create|record|make|propose) (?:an? )?(?:new )?|new )"
+_EVERYONE = r"(?:every(?:one|body)|(?:all(?: the)?|the) (?:clusters|members))"
 _END = r"(?:,? please)?\W*$"
 
 
@@ -52,6 +53,19 @@ _REQUESTS = (
         rf"(?P<deadline> (?:until|by) [^,?]+)?{_END}",
         "/whitepaper circulate{deadline}",
         "Request comments on the white paper",
+    ),
+    _Request(
+        rf"{_ASKING}(?:remind|chase) (?:{_EVERYONE}|the others|those) (?:about|who) "
+        rf"(?!.*\b(?:meeting|survey|vote)\b).*\bpractices?(?: yet)?{_END}",
+        "/sig pending practices",
+        "Show who hasn't shared a practice",
+        asks_first=False,
+    ),
+    _Request(
+        rf"(?:did|has|have) {_EVERYONE} (?:reply|replied|answer(?:ed)?)(?: yet)?{_END}",
+        "/sig pending",
+        "Show who hasn't replied",
+        asks_first=False,
     ),
     _Request(
         rf"{_NEW}(?:action(?: item| point)?|task|to-?do){_END}",

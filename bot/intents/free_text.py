@@ -50,6 +50,10 @@ _QUESTION_WITH_COLON = re.compile(
 _AGENDA_WITH_COLON = re.compile(
     r"(?i)\bagenda\b[^:]{,40}: (?!.*\b(?:meeting|call|M-\d+|please|thanks?)\b)(.+)"
 )
+_REST_OF_TOPIC = re.compile(
+    r"(?i)(?: on| about|, and (?=wh|how)) ?\b"
+    r"(?!\d|[^,.]*\b(?:agenda|programme|meeting|call|next|M-))[^,.?!]+"
+)
 _END_OF_STATEMENT = re.compile(rf"(?i){CLOSING_REQUEST}|[.?!](?: |$)")
 _REST_OF_NAME = re.compile(r"(?: [A-ZÀ-Þ][\w-]*)*")
 _QUOTED = re.compile(r'["“„«] ?([^"“”«»]+?) ?["”“»]')
@@ -118,7 +122,15 @@ def _whole_topic(line: str, text: str) -> str:
     match = AGENDA_TOPIC.search(line)
     topic = match[1].removeprefix("the ") if match else ""
     is_whole = text in topic and not slots.find_duration(slots.in_english(topic))
-    return topic if is_whole else text
+    return topic if is_whole else text + _rest_of_topic(line, text)
+
+
+def _rest_of_topic(line: str, text: str) -> str:
+    """Return the "on telecare" of a topic, unless it names the meeting or a time."""
+    rest = _REST_OF_TOPIC.match(line.partition(text or "\0")[2])
+    english = slots.in_english(rest[0]) if rest else ""
+    is_time = slots.find_dates(english) or slots.find_duration(english)
+    return rest[0] if rest and not is_time else ""
 
 
 def content_words(text: str) -> list[str]:
@@ -151,7 +163,8 @@ def _last_words(intent: Intent, rest: str) -> str:
     """Return the words after the tagged text that still belong to it."""
     clauses = _END_OF_STATEMENT.split(rest)[0]
     is_title = intent.name == "/whitepaper title"
-    goes_on = clauses.startswith(",") and content_words(clauses)
+    is_contrast = clauses.startswith(", not ")
+    goes_on = is_contrast or (clauses.startswith(",") and content_words(clauses))
     if is_title or (goes_on and intent.name in _SENTENCES):
         return clauses
     last_words = _LAST_WORDS.match(rest) if intent.name in _STATEMENTS else None
