@@ -6,12 +6,10 @@ from typing import NamedTuple
 from bot.intents.catalogue import Catalogue
 from bot.intents.choices import Choice, Invocation, Recognition
 from bot.intents.classification import CHANGED_CLUSTER
+from bot.intents.vote_requests import ASKING
 
-_ASKING = (
-    r"(?:(?:(?:can|could) (?:you|I)|I(?: want| need| would like|.d like) to) )?"
-    r"(?:please )?"
-)
-_NEW = rf"{_ASKING}(?:(?:add|create|record|make|propose) (?:an? )?(?:new )?|new )"
+_PLEASE = rf"(?:{ASKING})?(?:please )?"
+_NEW = rf"{_PLEASE}(?:(?:add|create|record|make|propose) (?:an? )?(?:new )?|new )"
 _EVERYONE = r"(?:every(?:one|body)|(?:all(?: the)?|the) (?:clusters|members))"
 _END = r"(?:,? please)?\W*$"
 
@@ -48,14 +46,14 @@ _REQUESTS = (
         asks_first=False,
     ),
     _Request(
-        rf"{_ASKING}(?:send|share|circulate) (?:the|our) (?:white ?)?(?:paper|draft)"
+        rf"{_PLEASE}(?:send|share|circulate) (?:the|our) (?:white ?)?(?:paper|draft)"
         r"(?: (?:to|with) (?!me\b)[\w ]+?)? for (?:comments?|feedback|review)"
         rf"(?P<deadline> (?:until|by) [^,?]+)?{_END}",
         "/whitepaper circulate{deadline}",
         "Request comments on the white paper",
     ),
     _Request(
-        rf"{_ASKING}(?:remind|chase) (?:{_EVERYONE}|the others|those) (?:about|who) "
+        rf"{_PLEASE}(?:remind|chase) (?:{_EVERYONE}|the others|those) (?:about|who) "
         rf"(?!.*\b(?:meeting|survey|vote)\b).*\bpractices?(?: yet)?{_END}",
         "/sig pending practices",
         "Show who hasn't shared a practice",

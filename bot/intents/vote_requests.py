@@ -22,9 +22,7 @@ _LET_US = (
     r"(?:(?:can|could|shall) we|let['\u2019]?s|let us"
     r"|we (?:should|must|need to|have to)) (?:please )?"
 )
-_ASKING = (
-    r"(?:(?:can|could) (?:you|I)|I(?: want| need| would like|['\u2019]d like) to) "
-)
+ASKING = r"(?:(?:can|could) (?:you|I)|I(?: want| need| would like|['\u2019]d like) to) "
 _DAY_NAME = "|".join((*slots.WEEKDAYS, *slots.MONTHS))
 # A vote on dates is a poll.
 _ABOUT_DATES = (
@@ -42,7 +40,7 @@ _CLOSING_DAY = (
     rf"(?:,? (?:{_DAY_NAME}|\d[\w./-]*|[a-z]{{3}}|next|this|of|week|month|tomorrow))+?"
 )
 VOTE_REQUEST = re.compile(
-    rf"(?i)(?:(?:{_LET_US}|{_ASKING})?(?:please )?{NEW_VOTE}|{_LET_US}vote|vote(?=:)"
+    rf"(?i)(?:(?:{_LET_US}|{ASKING})?(?:please )?{NEW_VOTE}|{_LET_US}vote|vote(?=:)"
     r"|(?:please )?put to (?:a|the) vote)"
     # "Can we vote until Friday?" asks about a vote that is already open.
     rf"(?:(?:(?<!we vote),? (?P<only_closing>{_CLOSING_DAY}))?"
@@ -54,13 +52,13 @@ VOTE_REQUEST = re.compile(
     r"(?:whether (?!to |(?:.* )?or ))?(?P<proposal>.+))"
 )
 ENDING_A_VOTE = re.compile(
-    rf"(?i)(?:{_LET_US}|{_ASKING})?(?:please )?(?:withdraw|cancel|stop|close|end)"
+    rf"(?i)(?:{_LET_US}|{ASKING})?(?:please )?(?:withdraw|cancel|stop|close|end)"
     r" (?:the|this|that|our) (?:written |open )?(?:vote|voting|ballot)\b"
 )
 # In "Can we vote if there is no quorum?", it is a condition.
 _VOTE_IF = re.compile(r"(?i)(?<!\bwe )(?<!\bI )\b((?:vote|ballot)(?: on)?) if ")
 _POLL = re.compile(
-    rf"(?i)(?:{_LET_US}|{_ASKING})?(?:please )?"
+    rf"(?i)(?:{_LET_US}|{ASKING})?(?:please )?"
     r"(?:make|start|create|run|open|do|have) an? (?:quick )?poll"
     r"(?: with (?:\w+ )?options)?(?:[,:]| on| about|(?= where| which)) (.+)"
 )
