@@ -105,7 +105,7 @@ _EDIT_IN_WORD = re.compile(
 _WHO_IS_COMING = re.compile(
     r"(?i)who(?:(?: is|.s| will be) (?:coming|attending|joining)| will (?:come|attend)"
     r"| (?:still )?has ?n.?t (?:replied|answered)(?=.* (?:meeting|call|invitation)))"
-    r"\b(?!.*\b(?:poll|survey|vote|group|guests?)\b)[^.,;:!?]*\??"
+    r"\b(?!.*\b(?:poll|survey|vote|group|sig|guests?)\b)[^.,;:!?]*\??"
 )
 # The format alone would ask for the white paper.
 _MINUTES_AS_FILE = re.compile(

@@ -51,9 +51,11 @@ _AGENDA_WITH_COLON = re.compile(
     r"(?i)\bagenda\b[^:]{,40}: (?!.*\b(?:meeting|call|M-\d+|please|thanks?)\b)(.+)"
 )
 _REST_OF_TOPIC = re.compile(
-    r"(?i)(?: on| about|, and (?=wh|how)) ?\b"
+    r"(?i)(?: on | about |, and (?=wh|how))"
     r"(?!\d|[^,.]*\b(?:agenda|programme|meeting|call|next|M-))[^,.?!]+"
 )
+# These continue a statement even if all their words are common in requests.
+_NEXT_CLAUSE = re.compile(r", (?:not|(?:add|put|send) it (?:on|to|in) the) ")
 _END_OF_STATEMENT = re.compile(rf"(?i){CLOSING_REQUEST}|[.?!](?: |$)")
 _REST_OF_NAME = re.compile(r"(?: [A-ZÀ-Þ][\w-]*)*")
 _QUOTED = re.compile(r'["“„«] ?([^"“”«»]+?) ?["”“»]')
@@ -163,8 +165,9 @@ def _last_words(intent: Intent, rest: str) -> str:
     """Return the words after the tagged text that still belong to it."""
     clauses = _END_OF_STATEMENT.split(rest)[0]
     is_title = intent.name == "/whitepaper title"
-    is_contrast = clauses.startswith(", not ")
-    goes_on = is_contrast or (clauses.startswith(",") and content_words(clauses))
+    goes_on = _NEXT_CLAUSE.match(clauses) or (
+        clauses.startswith(",") and content_words(clauses)
+    )
     if is_title or (goes_on and intent.name in _SENTENCES):
         return clauses
     last_words = _LAST_WORDS.match(rest) if intent.name in _STATEMENTS else None

@@ -77,7 +77,9 @@ _WHEN_OR_HOW = (
 # What follows a task or a decision without being part of it.
 CLOSING_REQUEST = (
     r"(?:[.,] (?:please|pls|thanks?|(?:can|could) you|no vote needed"
-    r"|(?:record|note|log|write|add|put) (?:it|this|that))\b| please\W*$)"
+    r"|(?:record|note|log) (?:it|this|the decision|that(?! (?!please|as |dec)\w))"
+    r"|(?:write|add|put) (?:it|this|that) (?:down|as|.*(?:decisions|log|list)))\b"
+    r"| please\W*$)"
 )
 # The tagger would drop a word such as "all" from the decision, or stop at "vote".
 _STATED_DECISION = re.compile(
@@ -86,6 +88,12 @@ _STATED_DECISION = re.compile(
     rf"\b(?:decided|agreed|record)(?: {_WHEN_OR_HOW}){{,3}}"
     r"(?: that| to|(?= (?:all|every|no|not to|only) ))) (?P<decision>.+?)"
     rf"(?:{CLOSING_REQUEST}[^.]*)?\.?"
+)
+# A negation, condition or exception before the verb is part of the decision.
+_QUALIFIED_DECISION = re.compile(
+    r"(?i)(?:(?:please )?(?:record|note|log) that )?"
+    r"(?P<decision>[^:?]*(?:\b(?:not|never|if|except|unless)|n['\u2019]t) "
+    rf"[^:?]*(?<!, )\b(?:decided|agreed) .+?)(?:{CLOSING_REQUEST}[^.]*)?\.?"
 )
 # In "We approved the budget, please record it", the verb is part of the decision.
 _DECISION_FIRST = re.compile(
@@ -116,7 +124,11 @@ def find_proposal(line: str) -> str | None:
         return put["before"] or put["object"]
     if line.endswith("?") and ": " in line:
         return line.partition(": ")[2]
-    stated = _STATED_DECISION.fullmatch(line) or _DECISION_FIRST.fullmatch(line)
+    stated = (
+        _QUALIFIED_DECISION.fullmatch(line)
+        or _STATED_DECISION.fullmatch(line)
+        or _DECISION_FIRST.fullmatch(line)
+    )
     return stated["decision"] if stated else None
 
 

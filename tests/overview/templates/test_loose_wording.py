@@ -475,9 +475,15 @@ def test_topic_after_a_colon_is_kept_whole(text, arguments):
         ("Can we discuss {} at the next meeting?", "funding, staffing and the website"),
         ("put {} on the agenda, 20 minutes and Clara presents", "staffing"),
         ("Please add {} to the March agenda", "staffing"),
+        ("{}, please record that", "We have not agreed to raise the fee"),
+        ("{}, record the decision", "Everyone except Norway agreed to raise the fee"),
+        ("{}. Record that", "If the ministry pays, we agreed to print 500 copies"),
+        ("Please record that {}", "the members never agreed to a fee"),
+        ("add an action: {}", "Anna to write the intro, put it on the website"),
         ("For the March meeting, add {}, 15 min", "a presentation by Eva on telecare"),
         ("I'd like to add a topic: {}", "waiting lists, and what triage can do"),
         ("Can we discuss {} on 9 March?", "waiting lists"),
+        ("Can we discuss {} on 9.3.", "waiting lists"),
         ("I propose that {}", "regions should share one helpdesk, not build their own"),
         ("Schedule a meeting on 9 March at 14:00 about {}", "budget, staff and rooms"),
         ("note that the group decided {}", "not to charge a fee"),
@@ -597,3 +603,7 @@ def test_list_without_an_end_is_read_without_backtracking():
     (line,) = offered("Remind me to call Piet" + ", a b" * 50)
 
     assert line.startswith("/action me: call Piet, a b")
+
+
+def test_question_about_new_members_is_not_about_replies():
+    assert offered("who is joining the SIG?") == ["/sig members"]
