@@ -400,12 +400,13 @@ def test_digest_shows_the_reply_to_its_invitation(group, owner):
 
 
 def test_preview_replaces_the_question_that_was_confirmed(group):
-    chair = group.chair.say("new action: book a room by Friday")
+    chair = group.chair.say("remind me to book the venue by Friday").press("Save.*")
+    chair.say("/action: venue is booked")
     assert "Yes" in offered_directly(chair)
 
-    chair.press("Yes").press("Save.*")
+    chair.press("New action").press("Save.*")
 
-    assert group.bot.values("SELECT number FROM action_item") == [1]
+    assert sorted(group.bot.values("SELECT number FROM action_item")) == [1, 2]
     assert "Yes" not in offered_directly(chair)
 
 
