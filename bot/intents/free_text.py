@@ -50,6 +50,7 @@ _QUESTION_WITH_COLON = re.compile(
 _AGENDA_WITH_COLON = re.compile(
     r"(?i)\bagenda\b[^:]{,40}: (?!.*\b(?:meeting|call|M-\d+|please|thanks?)\b)(.+)"
 )
+# "… on telecare" belongs to a topic, but "… on the agenda" and "… on 9.3." don't.
 _REST_OF_TOPIC = re.compile(
     r"(?i)(?: on | about |, and (?=wh|how))"
     r"(?!\d|[^,.]*\b(?:agenda|programme|meeting|call|next|M-))[^,.?!]+"

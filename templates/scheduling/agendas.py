@@ -335,8 +335,8 @@ def new_item_modal(
         head += " The chair decides what goes on the agenda."
     else:
         head += (
-            " To add a whole agenda, send it to me as a direct message, with one item "
-            "on each line."
+            " To add a whole agenda, send it to me as a direct message, with the "
+            "heading “Agenda” and one item on each line."
         )
     intro = [head]
     if len(text) > TITLE_LIMIT:
