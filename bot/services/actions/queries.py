@@ -16,7 +16,7 @@ from bot.domain.actions.lists import (
     parse_filter,
 )
 from bot.domain.actions.overdue import ASKED_AFTER, is_escalated
-from bot.domain.actions.reminders import ACTIVE
+from bot.domain.actions.reminders import ACTIVE, is_among
 from bot.domain.actions.rules import ActionDetails, RelatedRecords
 from bot.domain.common.errors import NotFoundError
 from bot.domain.common.outbox import OutboxMessage
@@ -136,7 +136,7 @@ def list_actions(work: UserUnitOfWork, *, filters: ActionFilter) -> ActionList:
     """Return the action items that match a filter. Guests only see their own."""
     listing = _filter_actions(work, filters)
     views = listing.actions
-    if not (filters.is_mine or filters.cluster):
+    if not (filters.is_mine or filters.cluster or filters.user_id):
         views = action_common.with_copies(work, views)
     # One click must not close the copies of all clusters.
     single = [view for view in views if view.action.is_open and not view.copies]
@@ -192,9 +192,7 @@ def _filter_actions(work: UserUnitOfWork, filters: ActionFilter) -> ActionList:
     if filters.is_mine:
         actions = [view for view in actions if action_common.is_callers(work, view)]
     if user := filters.user_id:
-        actions = [
-            v for v in actions if user in {v.owner_user_id, *v.co_owner_user_ids}
-        ]
+        actions = _owned_by(work, user, actions)
     if key:
         actions = [v for v in actions if key in {v.action.owner, *v.action.co_owners}]
     return ActionList(
@@ -204,6 +202,19 @@ def _filter_actions(work: UserUnitOfWork, filters: ActionFilter) -> ActionList:
         sig_id=sig_id,
         cluster=work.directory().names.get(key, "") if key else "",
     )
+
+
+def _owned_by(
+    work: UserUnitOfWork, user_id: str, actions: Sequence[ActionView]
+) -> list[ActionView]:
+    """Return someone's actions, with those of the cluster that they represent."""
+    members = [each for each in work.roster() if each.person.user_id == user_id]
+    return [
+        view
+        for view in actions
+        if user_id in {view.owner_user_id, *view.co_owner_user_ids}
+        or any(is_among(each, view.people, view.clusters) for each in members)
+    ]
 
 
 def _practice(work: UserUnitOfWork, action: ActionItem) -> Practice | None:
