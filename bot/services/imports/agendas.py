@@ -35,7 +35,8 @@ def choose_meetings(work: UserUnitOfWork, *, written: WrittenAgenda) -> list[Mee
         for meeting in meetings
         if meeting.ref in refs or meeting.starts_at.astimezone(zone).date() == day
     ]
-    return named or meetings or [resolve_meeting(work, "next")]
+    in_month = [each for each in meetings if written.is_for_month_of(each.starts_local)]
+    return named or in_month or meetings or [resolve_meeting(work, "next")]
 
 
 @command(Permission.ORDER_AGENDA)

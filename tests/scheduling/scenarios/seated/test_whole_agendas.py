@@ -1,5 +1,6 @@
 """The chair sends a whole agenda, and finds proposed items in the inbox."""
 
+from datetime import timedelta
 from io import BytesIO
 
 import docx
@@ -80,6 +81,16 @@ def test_word_file_names_its_meeting(slack, db, sig, meeting, chair, *, title):
 
     assert "M-1" not in post.text
     assert titles(db, sig, later) == TOPICS
+
+
+def test_agenda_for_a_month_is_offered_for_its_meeting(slack, db, sig, meeting, chair):
+    later = add_meeting(db, sig.id, now=meeting.starts_at + timedelta(days=35))
+    title = f"Agenda for {later.starts_local:%B}"
+
+    post = send(slack, chair, AGENDA.replace("Agenda", title))
+
+    assert "M-2" in post.text
+    assert "M-1" not in post.text
 
 
 def test_unclear_list_is_offered_as_an_agenda(slack, chair):
