@@ -213,6 +213,12 @@ _COMMANDS = (
                 "Reschedule {meeting}[ to {when}]",
                 arguments="[{M} ][to {when}]",
             ),
+            IntentSpec(
+                Effect.CHANGES,
+                "Hold {meeting} {place}",
+                arguments="[{M} ]{place}",
+                name="/meeting place",
+            ),
         ),
         check=meeting_checks.check_editable,
     ),

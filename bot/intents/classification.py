@@ -19,7 +19,8 @@ from bot.intents.catalogue import (
 from bot.intents.choices import Choice, Recognition, choice_for
 from bot.intents.classifier import Prediction
 from bot.intents.context import Context
-from bot.intents.free_text import AGENDA_TOPIC
+from bot.intents.free_text import AGENDA_TOPIC, QUESTION_TO_ALL
+from bot.intents.meeting_slots import read_new_place
 from bot.intents.slot_filling import REASON_THEN_CANCEL
 from bot.intents.slots import REFERENCE
 from bot.intents.spelling import corrected
@@ -48,6 +49,9 @@ _REMIND_OTHERS = re.compile(
 _UNFINISHED = re.compile(
     r"(?i)(?:\b(?:half|almost|nearly|partly|partially|not)|n['\u2019]t)[ -]"
     r"(?:\w+ )?(?:done|finished|completed?|ready)\b"
+)
+_NOTHING_TO_SHARE = re.compile(
+    r"(?i)(?:\bha(?:s|ve) no|(?:\bnot|n.t) have an?y?) (?:\w+ )?practi"
 )
 _TEMPLATE = re.compile(
     r"(?i)\b(?:form|file|doc|document) (?:for|to) (?:tak|writ|fill)\w+ "
@@ -112,13 +116,26 @@ _MINUTES_AS_FILE = re.compile(
     r"(?i)(?!.*\b(?:template|blank|empty)\b)[^.,]*\b(?:me|need|download|export) "
     r"[^.,]*\bminutes\b[^.,]* (?:as|in) (?:an? )?(?:pdf|word)\b[^.,]*\W*"
 )
+_WHO_CAME = re.compile(
+    r"(?i)(?:which|how many) (?:clusters|members|people) "
+    r"(?:came|attended|took part|were (?:there|present|absent))\b[^.,;:!?]*\??"
+)
+_SOMEONES_ACTIONS = re.compile(
+    r"(?i:what(?: is|.s)(?: still)? )"
+    r"(?:(?:open|left|outstanding|pending) for (?:<@\S+>|[A-Z]\w+(?: [A-Z]\w+)?)"
+    r"|on [A-Z]\w+.s (?:list|plate))\??"
+)
 # Wordings that settle the intent without the classifier. The first that matches wins.
-_WORDINGS = {
+_WORDINGS: Mapping[str, Callable[[str], object]] = {
     "/decision …": VOTE_REQUEST.fullmatch,
     "/action cancel": REASON_THEN_CANCEL.fullmatch,
     "/action take": _TAKE_OVER.match,
     "/sig privacy": _DELETE_MY_DATA.search,
     "/meeting rsvp": _WHO_IS_COMING.fullmatch,
+    "/meeting attendance": _WHO_CAME.fullmatch,
+    "/meeting move": read_new_place,
+    "/action list": _SOMEONES_ACTIONS.fullmatch,
+    "/sig ask": QUESTION_TO_ALL.fullmatch,
     "/whitepaper export": _EDIT_IN_WORD.fullmatch,
     "/whitepaper publish": _PUBLISH_THE_PAPER.fullmatch,
     "/whitepaper draft": _DRAFT_THE_PAPER.fullmatch,
@@ -140,6 +157,7 @@ _DENIED_BY = {
     "/action snooze": _REMIND_OTHERS,
     "/meeting schedule": _ORGANISED_VOTE,
     "/practice accept": REFUSAL,
+    "/practice new": _NOTHING_TO_SHARE,
 }
 # Unlike "Can you…?" and "How do I…?", these never ask for a change.
 FACTUAL_QUESTION = re.compile(

@@ -17,6 +17,27 @@ class ClusterName(NamedTuple):
     country: str
 
 
+class ClusterMember(NamedTuple):
+    """A member's Slack user id, if they have one, their name and their cluster's."""
+
+    user_id: str
+    name: str
+    cluster: str
+
+
+class ActionCopy(NamedTuple):
+    """One cluster's copy of an action that was given to several."""
+
+    number: int
+    cluster: str
+    is_open: bool
+
+    @property
+    def ref(self) -> str:
+        """Its reference."""
+        return f"A-{self.number}"
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Context:
     """What the user can see of the group; each list of meetings has the nearest first.
@@ -27,8 +48,8 @@ class Context:
     those that they can only see or take on. ``similar_titles`` looks up the practices,
     recommendations and decisions that have words of a text. ``current_polls`` are the
     numbers of the polls that have not been decided or cancelled. ``names`` looks up
-    the members' names, by Slack user id. ``copies`` are, for each managed action that
-    was given to several clusters, the numbers of all its open copies.
+    the members' names, by Slack user id, and ``members`` those who belong to a cluster.
+    ``copies`` has all the copies of a shared action under the reference of each.
     """
 
     today: date
@@ -44,4 +65,5 @@ class Context:
     other_actions: Mapping[str, str] = field(default_factory=dict)
     similar_titles: Callable[[str], Mapping[str, str]] | None = None
     names: Callable[[], Mapping[str, str]] = dict
-    copies: Mapping[str, Sequence[int]] = field(default_factory=dict)
+    members: Callable[[], Sequence[ClusterMember]] = tuple
+    copies: Mapping[str, Sequence[ActionCopy]] = field(default_factory=dict)

@@ -41,10 +41,18 @@ AGENDA_TOPIC = re.compile(
     rf" (?:on|onto|to) (?:the )?(?:(?:next|{'|'.join(slots.MONTHS)}) )?agenda\b",
     re.IGNORECASE,
 )
+_ASK_EVERYONE = (
+    r"ask (?:the |all |our ){,2}(?:clusters|members|group|every(?:one|body)) "
+)
 # The words before the colon are part of the question.
 _QUESTION_WITH_COLON = re.compile(
-    r"(?i)\bask (?:the |all |our ){,2}(?:clusters|members|group|every(?:one|body)) "
-    r"(?:about |(?=wh\w+ |how |if ))([^:]+: .+)"
+    rf"(?i)\b{_ASK_EVERYONE}(?:about |(?=wh\w+ |how |if ))([^:]+: .+)"
+)
+# Who can come is a question for a poll or an invitation, but who can host isn't.
+QUESTION_TO_ALL = re.compile(
+    rf"(?i)(?:please )?{_ASK_EVERYONE}"
+    r"(who (?:can|could|wants to|would like to) "
+    r"(?!come|attend|join|make|meet|do|take part|participate)[^.?]+)\W*"
 )
 # Unless the meeting is named last, or the request ends politely.
 _AGENDA_WITH_COLON = re.compile(
@@ -104,7 +112,7 @@ def _stated_text(intent: Intent, line: str) -> str | None:
         topic := _AGENDA_WITH_COLON.search(line)
     ):
         return topic[1]
-    asked = _QUESTION_WITH_COLON.search(line)
+    asked = _QUESTION_WITH_COLON.search(line) or QUESTION_TO_ALL.fullmatch(line)
     return asked[1] if asked and intent.name == "/sig ask" else None
 
 

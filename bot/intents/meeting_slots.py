@@ -7,7 +7,9 @@ from itertools import pairwise
 
 from dateutil.relativedelta import relativedelta
 
+from bot.domain.common.places.languages import LANGUAGES
 from bot.domain.meetings import Meeting
+from bot.domain.scheduling.typed_details import PLATFORM
 from bot.intents import slots
 from bot.intents.catalogue import Intent
 from bot.intents.context import Context, Slots
@@ -25,6 +27,29 @@ _LENGTH = re.compile(
     r"^(?!.*\b(?:by|later|earlier|longer|shorter|more)\b)"
     r".*\b(?:make|only|lasts?|long|length|duration|shorten|extend)\b"
 )
+_NEW_PLACE = re.compile(
+    r"(?:[\w ]{,25}\bmeeting(?: (?:on|of|in) [\w .]{,20}?)?|M-\d+) "
+    r"(?:is|will be|takes place|will take place)(?: now| held)? "
+    r"(?:(?:in person,? )?(?P<place>in (?P<town>[A-ZÀ-Þ][\w-]+)[^.?]*)|online)[.!]?"
+)
+# As in "move it to the week after".
+_NEIGHBOURING_PERIOD = re.compile(
+    r"\bto (?:the )?(?:following (day|week)|(day|week) (after|before))(?=\W*$|,| at )"
+)
+
+
+def read_new_place(line: str) -> str:
+    """Return "in Ghent" or "online" if a sentence says where a meeting will be."""
+    match = _NEW_PLACE.fullmatch(line)
+    if match is None:
+        return ""
+    if not match["place"]:
+        return "online"
+    english = slots.in_english(match["place"])
+    is_time = slots.find_dates(english) or slots.find_time(english)
+    is_language = match["town"] in LANGUAGES.values()
+    is_platform = re.fullmatch(PLATFORM, match["town"], re.IGNORECASE)
+    return "" if is_time or is_language or is_platform else match["place"]
 
 
 def names_several_meetings(line: str, context: Context | None) -> bool:
@@ -113,6 +138,7 @@ def _new_time(
     change = re.search(r"\bfrom .+? to (.+)", english)
     if change and (target or "") in change[1]:  # not "to Friday from 10 to 12"
         english = change[1] if target else f"at {change[1]}"
+    english = _NEIGHBOURING_PERIOD.sub(r"by 1 \1\2 \3", english)
     time = slots.find_time(english)
     shift = slots.find_duration(english)
     if shift and not shift.days and _LENGTH.search(english):

@@ -1,6 +1,7 @@
 """Recognises requests that name an action or another record by its title."""
 
 import re
+from collections.abc import Sequence
 
 from bot.domain.actions.numbers import format_numbers
 from bot.domain.common.text import series
@@ -13,7 +14,8 @@ from bot.intents.classification import (
     REFUSAL,
     classify_request,
 )
-from bot.intents.context import Context
+from bot.intents.context import ActionCopy, Context
+from bot.intents.copies import for_clusters, named_copies
 from bot.intents.titles import (
     NamedAction,
     find_answer,
@@ -117,16 +119,26 @@ def recognise_actions_to_cancel(
         name = "/action list"
         return Recognition(name, [choice_for(name, "", catalogue, context)])
     named = {ref: titles[ref] for (ref,) in found}
-    numbers = (n for ref in named for n in context.copies.get(ref, [int(ref[2:])]))
-    refs = format_numbers(numbers)
+    copies = {ref: named_copies(ref, line, context) for ref in named}
+    refs = format_numbers(
+        number for ref in named for number in _numbers(ref, copies[ref], context)
+    )
     reason = line[request.end() :].strip(" .!?").removeprefix("please")
     invocation = Invocation(
         "/action", f"cancel {refs} {reason}".strip(), asks_first=True
     )
     quoted = series([f"“{title}”" for title in named.values()])
-    return Recognition(
-        "/action cancel", [Choice(invocation, f"Cancel {refs} ({quoted})")]
-    )
+    label = f"Cancel {refs} ({quoted})"
+    if len(named) == 1 and (only := next(iter(copies.values()))):
+        label += f" {for_clusters(only)}"
+    return Recognition("/action cancel", [Choice(invocation, label)])
+
+
+def _numbers(ref: str, named: Sequence[ActionCopy], context: Context) -> list[int]:
+    """Return the numbers of the named copies, or else of all that the user manages."""
+    copies = context.copies.get(ref, ()) if context.managed_actions else ()
+    meant = named or [copy for copy in copies if copy.is_open]
+    return [copy.number for copy in meant] or [int(ref[2:])]
 
 
 def recognise_own_action(
@@ -140,24 +152,45 @@ def recognise_own_action(
     report = own_actions.read_report(line, context.own_actions, is_unclear=is_unclear)
     if report is None or "/action" not in catalogue.commands:
         return None
-    ref, *others = report.refs
     best = sharing_most_words(
         line,
         {**context.own_actions, **context.managed_actions, **context.other_actions},
     )
     if best and set(best).isdisjoint(report.refs):  # someone else's fits better
         return None
-    if others:
+    if report.refs[1:]:
         name = "/action mine"
         return Recognition(name, [choice_for(name, "", catalogue, context)])
+    return _offer_for(report, line, catalogue, context)
+
+
+def recognise_managed_action(
+    line: str, recognition: Recognition, catalogue: Catalogue, context: Context
+) -> Recognition | None:
+    """Recognise a leader's report on someone else's action, such as "Eva sent it"."""
+    intent = catalogue.intents.get(recognition.intent)
+    if intent and intent.changes_record and not _is_misread(line, intent.name, context):
+        return None
+    report = own_actions.read_report_on_others(line, context.managed_actions)
+    if report is None or "/action" not in catalogue.commands:
+        return None
+    if report.refs[1:]:
+        name = "/action list"
+        return Recognition(name, [choice_for(name, "", catalogue, context)])
+    return _offer_for(report, line, catalogue, context)
+
+
+def _offer_for(
+    report: own_actions.Report, line: str, catalogue: Catalogue, context: Context
+) -> Recognition:
+    (ref,) = report.refs
+    title = context.own_actions.get(ref) or context.managed_actions[ref]
     has_date = report.intent in {own_actions.DUE, own_actions.SNOOZE}
     request = f"{ref} {line}" if has_date else ref
     choice = choice_for(report.intent, request, catalogue, context)
     if owner := report.new_owner:
         choice = _assignment(ref, owner)
-    return _with_title(
-        report.intent, choice, NamedAction(ref, context.own_actions[ref], request)
-    )
+    return _with_title(report.intent, choice, NamedAction(ref, title, request))
 
 
 def _assignment(ref: str, owner: str) -> Choice:
@@ -180,8 +213,7 @@ def recognise_named_action(
     if finishable and (correction := _OTHER_OWNER.search(line)):
         choice = _assignment(finishable.ref, correction[1])
         return _with_title("/action assign", choice, finishable)
-    changes_meeting = recognition.intent in {"/meeting move", "/meeting cancel"}
-    is_misread = changes_meeting and not _names_meeting(line, context)
+    is_misread = _is_misread(line, recognition.intent, context)
     may_name = is_misread or recognition.intent in _MAY_NAME_ACTION
     if recognition.is_sure and not may_name:
         return None
@@ -212,22 +244,12 @@ def _one_of_several(line: str, context: Context) -> NamedAction | None:
     return find_named(line, {refs[0]: titles[refs[0]]}) if refs[1:] else None
 
 
-def for_all_copies(choice: Choice, context: Context) -> Choice:
-    """Extend a change to one cluster's copy of an action to all the open copies."""
-    invocation = choice.invocation
-    change = re.match(r"/action (?:done|cancel|due) (A-\d+)", invocation.line)
-    if change is None or change[1] not in context.copies:
-        return choice
-    refs = format_numbers(context.copies[change[1]])
-    about = invocation.about.replace(change[1], refs, 1)
-    label = choice.label.replace(change[1], refs, 1)
-    return Choice(invocation._replace(about=about), label)
-
-
-def _names_meeting(line: str, context: Context) -> bool:
-    """Whether a request says "meeting", or quotes the title of one."""
+def _is_misread(line: str, intent: str, context: Context) -> bool:
+    """Whether a request was taken for a change to a meeting, but names none."""
+    if intent not in {"/meeting move", "/meeting cancel"}:
+        return False
     titles = {meeting.ref: meeting.title for meeting in context.upcoming}
-    return bool(re.search(r"\b(?:meeting|call)\b", line) or find_quoted(line, titles))
+    return not (re.search(r"\b(?:meeting|call)\b", line) or find_quoted(line, titles))
 
 
 def recognise_named_record(

@@ -1,9 +1,10 @@
-"""Recognises what an owner says about their own action: done, or more time needed."""
+"""Recognises a report on an action: it is done, or more time is needed."""
 
 import re
 from collections.abc import Mapping
 from typing import NamedTuple
 
+from bot.domain.minutes.notes.vocabulary import IRREGULAR
 from bot.intents.slots import find_dates, in_english
 from bot.intents.titles import sharing_most_words
 
@@ -25,8 +26,10 @@ _OWN_DEADLINE = re.compile(
 )
 _MORE_TIME = re.compile(
     r"(?i)\b(?:(?:more|extra) (?:time|days?|weeks?)|(?:days?|weeks?) (?:more|longer)"
-    r"|another (?:week|month)|extension|takes? longer|(?:be|running) late)\b"
+    r"|another (?:week|month)|extension|takes? longer|(?:be|running) late"
+    r"|(?:push|extend|move|postpone) (?:\w+ ){,3}deadline)\b"
 )
+_EXTEND = re.compile(r"(?i)(?:please )?(?:extend|postpone|delay|push)\b")
 _POSTPONED = re.compile(
     r"(?i)\b(?:extend|postpone|delay|push|slip|move|shift)\w*"
     r"|\b(?:until|till|instead)\b"
@@ -38,6 +41,7 @@ _FINISHED = re.compile(
     r"|delivered|uploaded|booked|published|posted|signed|sorted|written|wrote|made|paid"
     r"|handed in|(?:is|are|went) (?:now )?(?:online|live|out))\b"
 )
+_SAME_IN_THE_PAST = re.compile(r"\b(?:is|are|was|were|been|ha(?:s|ve)) (cut|put|set)\b")
 _NOT_YET = re.compile(
     r"(?i)\?|n['\u2019]t\b|['\u2019]ll\b|\b(?:not|no|never|will|would|should|must"
     r"|be|if|once|almost|nearly|half|partly|partially|soon|still|but|when)\b"
@@ -47,7 +51,7 @@ _QUESTION = re.compile(
 )
 _OTHER_SUBJECT = re.compile(
     r"(?i)\b(?:(?<!next )meeting|agenda|minutes|practice|decision|decided|agreed|poll"
-    r"|survey|vote|paper|remind(?! me [ao])|pause|snooze|cancel|assign|blocked"
+    r"|survey|vote|paper|comment|remind(?! me [ao])|pause|snooze|cancel|assign|blocked"
     r"|(?:note|log) it|(?:new|add) (?:action|task))|^\w+:(?= \w+ to )"
 )
 
@@ -81,9 +85,30 @@ def read_report(
     if line.lower().strip(" .!") in {"done", "finished"}:
         return Report(DONE, [*titles])
     if _MORE_TIME.search(line):
-        return Report(DUE, refs or [*titles])
+        on_subject = [
+            ref
+            for ref, title in titles.items()
+            if all(word.lower() in title.lower() for word in subjects)
+        ]
+        return Report(DUE, refs or on_subject or [*titles])
     intent = _intent_of(line, own_words) or (_SHOW if is_unclear else "")
     return Report(intent, refs) if refs and intent else None
+
+
+def read_report_on_others(line: str, titles: Mapping[str, str]) -> Report | None:
+    """Like ``read_report``, but stricter, as a leader writes about much else too."""
+    report = read_report(line, titles, is_unclear=False)
+    # A promise is as likely to be a new task.
+    if report is None or _PROMISED.search(line):
+        return None
+    if report.intent == DONE:
+        is_clear = any(_has_verb_in_the_past(line, titles[ref]) for ref in report.refs)
+    elif report.intent == DUE:
+        is_named = sharing_most_words(line, titles) or "deadline" in line
+        is_clear = bool(is_named and (_MORE_TIME.search(line) or _EXTEND.match(line)))
+    else:
+        is_clear = report.intent != SNOOZE
+    return report if is_clear else None
 
 
 def _intent_of(line: str, own_words: str) -> str:
@@ -94,10 +119,16 @@ def _intent_of(line: str, own_words: str) -> str:
     is_promise = _PROMISED.search(line) and find_dates(in_english(line))
     if is_promise or _POSTPONED.search(line):
         return DUE
-    # "Translated the flyer" reports "Translate the flyer".
-    is_past = any(
-        stem in own_words and f"{stem}ed" not in own_words
-        for stem in re.findall(r"\b(\w{4,})ed\b", line.lower())
-    )
-    is_done = is_past or _FINISHED.search(line)
+    is_done = _has_verb_in_the_past(line, own_words) or _FINISHED.search(line)
     return DONE if is_done and not _NOT_YET.search(line) else ""
+
+
+def _has_verb_in_the_past(line: str, title: str) -> bool:
+    """Whether a line is like "translated the flyer" for "Translate the flyer"."""
+    line = line.lower()
+    title = title.lower()
+    stems = re.findall(r"\b(\w{4,})ed\b", line)
+    if any(stem in title and f"{stem}ed" not in title for stem in stems):
+        return True
+    verbs = {IRREGULAR.get(word) for word in re.findall(r"\w+", line)}
+    return title.partition(" ")[0] in {*verbs, *_SAME_IN_THE_PAST.findall(line)}

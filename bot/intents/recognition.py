@@ -9,11 +9,12 @@ from bot.intents.catalogue import UNCLEAR, Catalogue, fill
 from bot.intents.choices import Choice, Invocation, Recognition, choice_for
 from bot.intents.classification import classify_request
 from bot.intents.context import Context
+from bot.intents.copies import for_named_copies
 from bot.intents.fixed_requests import recognise_fixed_request
 from bot.intents.invitations import recognise_guest_by_email, recognise_member_by_email
 from bot.intents.named_records import (
-    for_all_copies,
     recognise_actions_to_cancel,
+    recognise_managed_action,
     recognise_mistaken_decision,
     recognise_named_action,
     recognise_named_record,
@@ -67,11 +68,12 @@ _PROMISE = re.compile(
     r"(?!(?:Who|What|It|This|That|We|You|They|He|She) )(?:[A-Z]\w+ ){1,2}will "
     r"(?:prepare|send|write|draft|finish|submit) [^?]+ (?:by|for|before) ([^?]+)"
 )
-_FOR_ALL_CLUSTERS = re.compile(
-    r"(?i)(?!.*\b(?:my|our|except|apart|but|only|almost|nearly|not)\b)"
-    r"(?:all (?!done|finished|good|set)|.*\b(?<!\bto )(?<!thanks )"
-    r"(?:every(?:one|body)|(?:all(?: the)?|every|each) clusters?|them all|all of them"
-    r"|(?:for|mark|close|cancel|postpone|received|got) all)\b)"
+_ASSIGNMENT = re.compile(
+    r"(?P<owner>[A-Z]\w+)(?: [A-Z]\w+)? (?:will|should|is going to) "
+    r"(?:write|draft) [^?]+"
+)
+_FOR_EVERY_CLUSTER = re.compile(
+    r"(?i)(?:(?:all|each|every) clusters?|every(?:one|body)) to [a-z]+ [^?]+"
 )
 _LOOSE_REFERENCE = r"(?<![\w/=-])([PMADR]){}0*([1-9]\d{{0,8}})\b(?![:.]\d)"
 _SPELLED_REFERENCE = re.compile(
@@ -129,17 +131,17 @@ def _recognise_sentence(
     )
     recognition = recognise_member_by_email(line, recognition, catalogue) or recognition
     if context and not REFERENCE.search(line):
+        if cancellation := recognise_actions_to_cancel(line, catalogue, context):
+            return cancellation
         recognition = (
-            recognise_actions_to_cancel(line, catalogue, context)
-            or recognise_own_action(line, recognition, catalogue, context)
+            recognise_own_action(line, recognition, catalogue, context)
+            or recognise_managed_action(line, recognition, catalogue, context)
             or recognise_named_action(line, recognition, catalogue, context)
             or recognise_named_record(line, recognition, catalogue, context)
-            or _promised_action(line, recognition, catalogue)
+            or _promised_action(line, recognition, catalogue, context)
             or recognition
         )
-        if _FOR_ALL_CLUSTERS.match(line):
-            choices = [for_all_copies(each, context) for each in recognition.choices]
-            recognition = recognition._replace(choices=choices)
+        recognition = for_named_copies(recognition, line, context)
     if recognition.guess:
         recognition = Recognition(recognition.guess, recognition.choices[:1])
     return recognition
@@ -227,17 +229,28 @@ def _ending_a_vote(
 
 
 def _promised_action(
-    line: str, recognition: Recognition, catalogue: Catalogue
+    line: str, recognition: Recognition, catalogue: Catalogue, context: Context
 ) -> Recognition | None:
     """Recognise "David will send the logo by Friday" as a new action."""
-    is_open = recognition.intent == UNCLEAR and "/action" in catalogue.commands
-    promise = _PROMISE.fullmatch(line)
-    if not (is_open and promise and find_dates(in_english(promise[1]))):
+    is_open = recognition.intent in {UNCLEAR, "/whitepaper edit"}
+    if not (is_open and "/action" in catalogue.commands and _is_task(line, context)):
         return None
     intent = catalogue.intents["/action …"]
     invocation = Invocation("/action", line, asks_first=True)
     label = fill(intent.label, {"text": line})
     return Recognition(intent.name, [Choice(invocation, label)])
+
+
+def _is_task(line: str, context: Context) -> bool:
+    """Whether a statement has an owner, and a deadline or a text to write."""
+    promise = _PROMISE.fullmatch(line)
+    if promise and find_dates(in_english(promise[1])):
+        return True
+    if writing := _ASSIGNMENT.fullmatch(line):
+        return any(
+            writing["owner"] in name.split() for name in context.names().values()
+        )
+    return bool(_FOR_EVERY_CLUSTER.fullmatch(line))
 
 
 def with_references(line: str) -> str:

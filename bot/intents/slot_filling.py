@@ -10,7 +10,11 @@ from bot.intents import slots
 from bot.intents.catalogue import Intent
 from bot.intents.context import Context, Slots
 from bot.intents.free_text import SEARCHES, find_free_text
-from bot.intents.meeting_slots import names_several_meetings, read_meeting_slots
+from bot.intents.meeting_slots import (
+    names_several_meetings,
+    read_meeting_slots,
+    read_new_place,
+)
 from bot.intents.time_slots import (
     leading_deadline,
     read_due_period,
@@ -207,6 +211,8 @@ def _narrow_intent(intent: Intent, values: Slots) -> str:
         return "/meeting list"  # never offer to cancel a meeting that was not named
     if "{section}" in intent.line and not values["section"]:
         return "/whitepaper outline"
+    if name == "/meeting move" and values["place"]:
+        name = "/meeting place"
     name = name if values.get("text") else _WITHOUT_TEXT.get(name, name)
     # A vote is only for or against.
     return "/sig ask" if "alternatives" in values else _STAND_INS.get(name, name)
@@ -258,6 +264,7 @@ def _simple_slots(intent: Intent, line: str, text: str) -> Slots:
     )
     section = next(sections, text)
     return values | {
+        "place": read_new_place(line),
         "section": section,
         "part": describe_section(section),
         "filters": SEARCHES.get(intent.name, ""),

@@ -10,6 +10,7 @@ from bot.domain.scheduling.typed_details import read_details
 from bot.intents.catalogue import UNCLEAR, WAITING, Catalogue
 from bot.intents.choices import Choice, Invocation, Recognition
 from bot.intents.context import Context
+from bot.intents.copies import for_named_copies
 from bot.intents.free_text import content_words
 from bot.intents.recognition import NOT_SUBMITTED, recognise
 from bot.intents.slots import REFERENCE
@@ -138,6 +139,9 @@ def _about_actions(text: str, own: Catalogue, context: Context) -> Recognition:
     found = recognise(text, own, context)
     if not (found.is_sure and _numbered(found)):
         found = _within("/action", line, own, context)
+        if named:
+            titled = [choice.with_title(named) for choice in found.choices]
+            found = for_named_copies(found._replace(choices=titled), text, context)
     if REFERENCE.match(text) and _numbered(found):
         return found
     choices = [each for each in _numbered(found) if each.invocation.asks_first]
@@ -145,8 +149,7 @@ def _about_actions(text: str, own: Catalogue, context: Context) -> Recognition:
         new = Choice(
             Invocation("/action", f"add {text}", asks_first=True), "New action"
         )
-        titled = (each.with_title(named) if named else each for each in choices[:2])
-        return Recognition(found.intent, [*titled, new])
+        return Recognition(found.intent, [*choices[:2], new])
     # Showing something offers no way back to a new action, so it must be clear.
     others = [word for word in content_words(line) if word in line.split()[1:]]
     is_clear = is_question(text) or (_COMMAND.match(text) and not others)

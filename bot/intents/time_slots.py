@@ -30,7 +30,7 @@ _POLL_SUBJECT = re.compile(
 )
 _MID_MONTH = re.compile(rf"\bmid(?:dle)?[ -](?={'|'.join(slots.MONTHS)})")
 _KIND_OF_MEETING = re.compile(
-    r"(?i)\b(?:organi[sz]e|schedule|book|plan|arrange|set up) an? "
+    r"(?i)\b(?:add|organi[sz]e|schedule|book|plan|arrange|set up) an? "
     r"(?!(?:new |online )?(?:meeting|call|slot|date|time)\b)(\w.*)"
 )
 # Not in "a workshop on Teams licences".
@@ -75,7 +75,10 @@ def read_meeting_details(
     """Add the details of a new meeting that only its command's reader finds."""
     if intent.name != "/meeting schedule" or not context or not values["when"]:
         return {}
-    rest = line.replace(values["text"] or "\0", "|")
+    # The tagger takes a town for the subject.
+    is_town = values["text"].istitle() and f" in {values['text']}" in line
+    subject = "" if is_town else values["text"]
+    rest = line.replace(subject or "\0", "|")
     details = read_details(rest, today=context.today, zone="UTC").values
     kind = _KIND_OF_MEETING.search(details.get("title", ""))
     title = kind[1][0].upper() + kind[1][1:] if kind else ""
@@ -89,8 +92,11 @@ def read_meeting_details(
     if "ends_on" in details:
         when += f" until {format_day(date.fromisoformat(details['ends_on']))}"
     place = details.get("place", "")
+    if is_town and not place:
+        place = values["text"]
+        title = title.replace(f" in {place}", "")
     return {
-        "text": values["text"] or title,
+        "text": subject or title,
         "when": when,
         "place": place if place.istitle() else "",
     }

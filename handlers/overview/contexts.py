@@ -10,12 +10,12 @@ from bot.domain.common.errors import (
 from bot.domain.meetings import Meeting
 from bot.domain.meetings.views import MeetingFilter
 from bot.intents import slots
-from bot.intents.context import ClusterName, Context
+from bot.intents.context import ClusterMember, ClusterName, Context
 from bot.intents.recognition import (
     with_references,
 )
 from bot.services.actions import queries as action_queries
-from bot.services.group import clusters
+from bot.services.group import clusters, members
 from bot.services.group.unit_of_work import UseCase
 from bot.services.meetings import queries as meeting_queries
 from bot.services.polls import commands as poll_commands
@@ -43,6 +43,20 @@ def _meetings(request: Request, which: MeetingFilter) -> tuple[Meeting, ...]:
     return page.meetings if page else ()
 
 
+def _cluster_members(request: Request) -> list[ClusterMember]:
+    roster = read_if_allowed(request, members.list_members)
+    if roster is None:
+        return []
+    names = slack_names(request)
+    found = []
+    for entry in roster.entries:
+        user_id = entry.member.person.user_id or ""
+        name = names.get(user_id) or entry.member.listed_name
+        if entry.cluster:
+            found.append(ClusterMember(user_id, name, entry.cluster.name))
+    return found
+
+
 def context_of(request: Request, text: str) -> Context:
     """Return what the caller can see of the group."""
     register = read_if_allowed(request, clusters.list_clusters)
@@ -68,5 +82,6 @@ def context_of(request: Request, text: str) -> Context:
         due_dates=due_dates,
         similar_titles=partial(offers.similar_titles, request),
         names=partial(slack_names, request),
+        members=partial(_cluster_members, request),
     )
     return offers.with_open_actions(request, context)

@@ -13,7 +13,7 @@ from bot.domain.common.permissions import Permission
 from bot.domain.common.words import is_query
 from bot.domain.overview.search import RecordKind
 from bot.intents.choices import Invocation, Recognition
-from bot.intents.context import Context
+from bot.intents.context import ActionCopy, Context
 from bot.services.actions import queries as action_queries
 from bot.services.overview import search
 from bot.slack.router import Request
@@ -41,20 +41,27 @@ def with_open_actions(request: Request, context: Context) -> Context:
         for action in (*mine, *visible)
         if action.due_on
     }
-    context = replace(context, due_dates={**context.due_dates, **due_dates})
+    context = replace(
+        context,
+        due_dates={**context.due_dates, **due_dates},
+        own_actions=own,
+        copies=_copies(views),
+    )
     if request.caller.may(clock, Permission.MANAGE_ACTIONS):
-        shared = _open_copies(views)
-        return replace(context, own_actions=own, managed_actions=others, copies=shared)
-    return replace(context, own_actions=own, other_actions=others)
+        return replace(context, managed_actions=others)
+    return replace(context, other_actions=others)
 
 
-def _open_copies(views: Sequence[ActionView]) -> dict[str, list[int]]:
-    """Return the numbers of each shared action's open copies, by their references."""
-    copies: dict[str, list[int]] = {}
+def _copies(views: Sequence[ActionView]) -> dict[str, list[ActionCopy]]:
+    """Return all the copies of each shared action, under the reference of each."""
+    by_ref: dict[str, list[ActionCopy]] = {}
     for view in views:
-        numbers = [each.action.number for each in view.copies if each.action.is_open]
-        copies |= {each.action.ref: numbers for each in view.copies if numbers}
-    return copies
+        copies = [
+            ActionCopy(each.action.number, each.owner, each.action.is_open)
+            for each in view.copies
+        ]
+        by_ref |= {copy.ref: copies for copy in copies}
+    return by_ref
 
 
 def _open_actions(request: Request, *, is_mine: bool) -> Sequence[ActionView]:

@@ -103,8 +103,8 @@ def test_messages_recommend_only_commands_that_exist():
         if name in strict and (name, word) not in declared
     }
 
-    # "in" continues a sentence, and "/meeting reply" is the name of an intent.
-    assert unknown <= {"/sig in", "/meeting in", "/meeting reply"}
+    # "in" continues a sentence, and the others are the names of intents.
+    assert unknown <= {"/sig in", "/meeting in", "/meeting place", "/meeting reply"}
 
 
 def test_drafting_is_the_papers_most_useful_button():

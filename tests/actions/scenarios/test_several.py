@@ -145,3 +145,17 @@ def test_range_in_plain_words_may_start_with_a_closed_action(slack, group):
     group.chair.press(question, "Yes")
 
     slack.wait_until(lambda: group.stored() == ["done"] * 3)
+
+
+def test_report_on_a_member_finishes_their_clusters_copy(group):
+    question = group.run("/action the figures from @other are done", "as done for")
+    group.press(question, "Yes", "A-3 is done")
+
+    assert group.stored() == ["open", "open", "done"]
+
+
+def test_list_for_a_member_has_their_clusters_copy(group):
+    listing = group.run("/action list @other", "actions for")
+
+    assert "*A-3* Send figures" in str(listing.blocks)
+    assert "A-1" not in str(listing.blocks)

@@ -9,7 +9,7 @@ from bot.domain.actions.drafts import with_owner_first
 from bot.domain.actions.lists import parse_filter
 from bot.features.registry import DECLARED_COMMANDS, HELP, INTENTS
 from bot.intents.catalogue import Catalogue
-from bot.intents.context import Context
+from bot.intents.context import ActionCopy, Context
 from bot.intents.recognition import recognise
 from bot.intents.subjects import recognise_about
 from bot.slack.listeners import SlashCommand
@@ -102,16 +102,17 @@ def test_question_for_the_group_stays_a_question():
         ("I sent the letter to all clusters", "done A-3"),
         ("All done with the letter", "done A-3"),
         ("All our letters are sent", "done A-3"),
-        ("everyone has sent the letter except Anna", "done A-3"),
+        ("everyone has sent the letter except Anna", "list"),
         ("A-3 is done, thanks everyone", "done A-3"),
     ],
 )
 def test_sentence_about_all_clusters_is_about_every_copy(typed, expected):
+    copies = [ActionCopy(n, f"Cluster {n}", is_open=True) for n in (2, 3, 4)]
     context = replace(
         CONTEXT,
         own_actions={"A-3": "send a letter"},
         managed_actions={"A-2": "send a letter"},
-        copies=dict.fromkeys(("A-2", "A-3", "A-4"), (2, 3, 4)),
+        copies=dict.fromkeys(("A-2", "A-3", "A-4"), copies),
     )
 
     first, *_ = read_sentence(typed, context).choices

@@ -11,7 +11,7 @@ from bot.features.registry import HELP, INTENTS
 from bot.intents import classification, classifier
 from bot.intents import recognition as recogniser
 from bot.intents.catalogue import Catalogue
-from bot.intents.context import ClusterName, Context
+from bot.intents.context import ActionCopy, ClusterName, Context
 
 from support.meetings.factories_meetings import make_meeting
 from support.paths import DATA
@@ -572,7 +572,12 @@ def test_trained_intents_are_in_catalogue_with_commands():
 
 
 def test_declared_intents_have_training_sentences():
-    follow_from_slots = {"/meeting reply", "/meeting template", "/sig pause until"}
+    follow_from_slots = {
+        "/meeting place",
+        "/meeting reply",
+        "/meeting template",
+        "/sig pause until",
+    }
 
     assert set(INTENTS) - set(classifier.model().intents) == follow_from_slots
 
@@ -838,7 +843,8 @@ def test_digest_leads_to_its_settings(text):
 )
 def test_actions_to_cancel_are_found_by_their_words(text, expected):
     titles = {"A-1": "Take photos", "A-2": "Order badges", "A-4": "Send the logos"}
-    context = replace(CONTEXT, managed_actions=titles, copies={"A-4": [4, 5, 6]})
+    copies = [ActionCopy(n, f"Cluster {n}", is_open=True) for n in (4, 5, 6)]
+    context = replace(CONTEXT, managed_actions=titles, copies={"A-4": copies})
 
     (choice,) = recognise(text, ALL_COMMANDS, context).choices
 

@@ -1,5 +1,6 @@
 """Requests that are recognised by a few key words. The wordings are model-written."""
 
+import re
 from dataclasses import replace
 from datetime import date, datetime
 
@@ -607,3 +608,113 @@ def test_list_without_an_end_is_read_without_backtracking():
 
 def test_question_about_new_members_is_not_about_replies():
     assert offered("who is joining the SIG?") == ["/sig members"]
+
+
+OTHERS_ACTIONS = {
+    "A-1": "Find a keynote speaker",
+    "A-2": "Cut the survey to 10 questions",
+    "A-3": "Share one good practice",
+    "A-4": "Book the venue",
+}
+CHAIR = replace(
+    CONTEXT,
+    managed_actions=OTHERS_ACTIONS,
+    due_dates=dict.fromkeys(OTHERS_ACTIONS, date(2027, 1, 29)),
+    past=[make_meeting(datetime(2026, 11, 9, 10), number=1)],  # noqa: DTZ001 - wall time
+    names=lambda: {"UBRUNO": "Bruno Exemplo", "UCLARA": "Clara Muster"},
+)
+
+
+@pytest.mark.parametrize(
+    ("text", "command"),
+    [
+        ("Filip found a keynote speaker", "/action done A-1"),
+        ("the survey is cut to 10 questions now", "/action done A-2"),
+        ("push the practices deadline to 31 March", "/action due A-3 31 March 2027"),
+        ("give Clara one more week for the venue", "/action due A-4 5 February 2027"),
+        ("the keynote is no longer needed", "/action cancel A-1"),
+        ("can David take the venue?", "/action assign A-4 David"),
+        ("what is open for Bruno?", "/action list <@UBRUNO>"),
+        ("What's still on Clara's list?", "/action list <@UCLARA>"),
+        ("which clusters came in November?", "/meeting attendance M-1"),
+        (
+            "move the March meeting to the week after",
+            "/meeting move M-3 to 16 March 2027 10:00",
+        ),
+        (
+            "move the next meeting to the following day, at 15:00",
+            "/meeting move M-2 to 10 February 2027 15:00",
+        ),
+        (
+            "move the March meeting to the week before",
+            "/meeting move M-3 to 2 March 2027 10:00",
+        ),
+        ("next meeting is in Ghent", "/meeting move M-2 in Ghent"),
+        (
+            "The March meeting will be in person in Ghent, at our office, Quay 82.",
+            "/meeting move M-3 in Ghent, at our office, Quay 82",
+        ),
+        ("the March meeting will be online", "/meeting move M-3 online"),
+        (
+            "add a workshop in Aarhus on 16 June 9:00-16:00",
+            "/meeting schedule in Aarhus, 16 June 2027 9:00-16:00 about Workshop",
+        ),
+        (
+            "Ask the members who can host the June meeting, and when",
+            "/sig ask who can host the June meeting, and when",
+        ),
+        (
+            "Clara will write the introduction",
+            "/action Clara will write the introduction",
+        ),
+        (
+            "Bruno should write the outlook section",
+            "/action Bruno should write the outlook section",
+        ),
+        (
+            "All clusters to send their figures by 29 January",
+            "/action All clusters to send their figures by 29 January",
+        ),
+    ],
+)
+def test_ordinary_request_from_the_chair(text, command):
+    recognition = recognise(text, CATALOGUE, CHAIR)
+
+    assert recognition.is_sure
+    assert recognition.choices[0].invocation.line == command
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "the keynote speaker paid for the dinner",
+        "Filip has not found a keynote speaker",
+        "we did a good practice on telecare",
+        "Ask the clusters to rate the venue until 5 March",
+        "Bruno to pay the venue until 5 March",
+        "Bruno will pay the venue by 5 March",
+        "extend the comments deadline to 5 March",
+    ],
+)
+def test_mention_of_someone_elses_action_does_not_change_it(text):
+    choices = recognise(text, CATALOGUE, CHAIR).choices
+
+    assert not [each for each in choices if re.match(r"\w+ A-", each.invocation.about)]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "the next meeting is in March",
+        "the next meeting is in two weeks",
+        "the next meeting is in English",
+        "the next meeting is in Teams",
+        "the next meeting is in Ghent?",
+    ],
+)
+def test_meeting_keeps_its_place_unless_a_new_one_is_stated(text):
+    assert not [line for line in offered(text) if re.search(r"move M-\d in ", line)]
+
+
+def test_having_no_practice_opens_no_form():
+    assert "/practice new" not in offered("we have no practice to share")

@@ -359,6 +359,12 @@ def test_action_request_for_all_clusters(chair, meeting, text):
     assert "*Owner:* every cluster" in str(preview.blocks)
 
 
+def test_new_place_of_a_meeting_reaches_its_form(chair, meeting):
+    chair.form("The next meeting will be in Ghent, at our office")
+
+    assert "In person, Ghent, at our office" in str(chair.person.view)
+
+
 def test_schedule_request_accepts_time_with_zone(convenor, chair):
     day = convenor.deps.clock() + timedelta(days=30)
 
