@@ -19,13 +19,11 @@ from bot.intents.catalogue import (
 from bot.intents.choices import Choice, Recognition, choice_for
 from bot.intents.classifier import Prediction
 from bot.intents.context import Context
-from bot.intents.free_text import AGENDA_TOPIC, QUESTION_TO_ALL
-from bot.intents.meeting_slots import read_new_place
-from bot.intents.slot_filling import REASON_THEN_CANCEL
 from bot.intents.slots import REFERENCE
 from bot.intents.spelling import corrected
 from bot.intents.time_slots import offers_choice_of_times
 from bot.intents.vote_requests import VOTE_REQUEST
+from bot.intents.wordings import is_denied, settled_intent
 
 # The probability above which an intent is acted on, and above which it is offered.
 _ACT_THRESHOLD = {Effect.READS: 0.6, Effect.CHANGES: 0.6, Effect.DESTROYS: 0.8}
@@ -36,129 +34,11 @@ _GUESS_THRESHOLD = 0.35
 _GUESS_LEAD = 2.5
 # These need no confirmation, but would be alarming as a wrong answer.
 _NEVER_GUESSED = frozenset({"/sig leave", "/sig pause", "/sig privacy"})
-# "Don't cancel it" has all the words of a request to cancel.
-_NEGATED = re.compile(
-    r"\b(?:don.?t|not|never|no|non|nie|niet|nicht|ne|n)\W(?:(?:to|want to|pas) )?"
-    r"(?:cancel|call|end|close|drop|delet|remov|withdr|reject|o?publi|ann?ul|supprim"
-    r"|odwo|absag|lösch|veröff)",
-    re.IGNORECASE,
-)
-_REMIND_OTHERS = re.compile(
-    r"(?i)\b(?:remind|chase|nudge) (?!me\b|again\b)(?-i:[A-Z<@]\D)"
-)
-_UNFINISHED = re.compile(
-    r"(?i)(?:\b(?:half|almost|nearly|partly|partially|not)|n['\u2019]t)[ -]"
-    r"(?:\w+ )?(?:done|finished|completed?|ready)\b"
-)
-_NOTHING_TO_SHARE = re.compile(
-    r"(?i)(?:\bha(?:s|ve) no|(?:\bnot|n.t) have an?y?) (?:\w+ )?practi"
-)
-_TEMPLATE = re.compile(
-    r"(?i)\b(?:form|file|doc|document) (?:for|to) (?:tak|writ|fill)\w+ "
-    r"(?:\w+ ){,3}?(?:minutes|notes)\b"
-)
-_PUBLISH_THE_PAPER = re.compile(
-    r"(?i)(?:I|we)(?: want| would like|.d like| are ready) to publish (?:the|our) "
-    r"(?:white ?)?paper(?: now)?\W*"
-)
-# Deleting includes leaving, so it comes first if someone asks for both.
-_DELETE_MY_DATA = re.compile(
-    r"(?i)(?:[,.]| and) (?:please )?(?:delete|erase) (?:all )?my (?:personal )?data\b"
-)
-_AGENDA_REQUEST = re.compile(
-    rf"(?:(?:can|could) you )?(?:please )?{AGENDA_TOPIC.pattern}"
-    r"(?: (?:of|for) [^,.?]{1,30})?\??",
-    re.IGNORECASE,
-)
-REFUSAL = re.compile(
-    r"not\b|n['\u2019]t\b|\b(?:nicht|pas|no|non|niet|nie)\b", re.IGNORECASE
-)
-# "Remove me from the May meeting" has all the words of a request to leave the group.
-_FROM_MEETING = re.compile(
-    r"\b(?:from|off?|leave) (?:\w\S* ){0,2}(?:meeting|call|poll)\b", re.IGNORECASE
-)
 # Two dates with their times outweigh the verb, and look like a new meeting.
 _MOVE = re.compile(r"(?i)(?:please )?(?:move|reschedule|postpone)\b")
-# The verbs of scheduling outweigh what is to be organised.
-_ORGANISED_VOTE = re.compile(
-    r"(?i)\b(?:organi[sz]e|schedule|plan|arrange|set up|hold) (?:an?|the) "
-    r"(?:(?!meeting|call|to )[\w-]+ )?(?:ballot|vote)\b(?! (?:meeting|call|session))"
-)
-# The previous owner's name would be taken for the new one's.
-_TAKE_OVER = re.compile(
-    r"(?i)(?:I(?:['\u2019]ll| will| can| could)?|let me|(?:can|could|may) I) "
-    r"take (?:over )?A-\d+ (?:over )?(?:from|for) (?!.*\b(?:give|assign|pass|hand)\b)"
-)
-CHANGED_CLUSTER = (
-    r"(?:ha(?:s|ve) )?(?:(?:moved|switched|changed) to (?:another|a \w+) cluster"
-    r"|(?:switched|changed) clusters?\b(?! \w))"
-)
-_PUT_IN_CLUSTER = re.compile(
-    r"(?i)(?:can you |could you )?(?:please )?(?:put|move) (?-i:[A-Z<]\S+)(?: \S+)? "
-    r"(?:in|to|into) (?:cluster [^,.]+|[^,.]+ cluster)\W*"
-    rf"|(?-i:[A-Z<]\S+)(?: \S+)? {CHANGED_CLUSTER}.*"
-)
-# As a noun, "draft" asks for the file.
-_DRAFT_THE_PAPER = re.compile(
-    r"(?i)(?:(?:can|could) you |let.s )?(?:please )?(?:re)?draft (?:the|our|a) "
-    r"(?:white ?)?paper(?:,? (?:now|again|please))*\W*"
-)
-_EDIT_IN_WORD = re.compile(
-    r"(?i)[^.,]*\bedit (?:the|our) (?:white ?)?(?:paper|draft) in Word\W*"
-)
-_WHO_IS_COMING = re.compile(
-    r"(?i)who(?:(?: is|.s| will be) (?:coming|attending|joining)| will (?:come|attend)"
-    r"| (?:still )?has ?n.?t (?:replied|answered)(?=.* (?:meeting|call|invitation)))"
-    r"\b(?!.*\b(?:poll|survey|vote|group|sig|guests?)\b)[^.,;:!?]*\??"
-)
-# The format alone would ask for the white paper.
-_MINUTES_AS_FILE = re.compile(
-    r"(?i)(?!.*\b(?:template|blank|empty)\b)[^.,]*\b(?:me|need|download|export) "
-    r"[^.,]*\bminutes\b[^.,]* (?:as|in) (?:an? )?(?:pdf|word)\b[^.,]*\W*"
-)
-_WHO_CAME = re.compile(
-    r"(?i)(?:which|how many) (?:clusters|members|people) "
-    r"(?:came|attended|took part|were (?:there|present|absent))\b[^.,;:!?]*\??"
-)
-_SOMEONES_ACTIONS = re.compile(
-    r"(?i:what(?: is|.s)(?: still)? )"
-    r"(?:(?:open|left|outstanding|pending) for (?:<@\S+>|[A-Z]\w+(?: [A-Z]\w+)?)"
-    r"|on [A-Z]\w+.s (?:list|plate))\??"
-)
-# Wordings that settle the intent without the classifier. The first that matches wins.
-_WORDINGS: Mapping[str, Callable[[str], object]] = {
-    "/decision …": VOTE_REQUEST.fullmatch,
-    "/action cancel": REASON_THEN_CANCEL.fullmatch,
-    "/action take": _TAKE_OVER.match,
-    "/sig privacy": _DELETE_MY_DATA.search,
-    "/meeting rsvp": _WHO_IS_COMING.fullmatch,
-    "/meeting attendance": _WHO_CAME.fullmatch,
-    "/meeting move": read_new_place,
-    "/action list": _SOMEONES_ACTIONS.fullmatch,
-    "/sig ask": QUESTION_TO_ALL.fullmatch,
-    "/whitepaper export": _EDIT_IN_WORD.fullmatch,
-    "/whitepaper publish": _PUBLISH_THE_PAPER.fullmatch,
-    "/whitepaper draft": _DRAFT_THE_PAPER.fullmatch,
-    "/sig members change": _PUT_IN_CLUSTER.fullmatch,
-    "/meeting minutes": _MINUTES_AS_FILE.fullmatch,
-    "/meeting template": _TEMPLATE.search,
-    "/meeting agenda …": _AGENDA_REQUEST.fullmatch,
-}
-_BARE_HANDOVER = re.compile(
-    r"(?i)(?:\w+,? )?(?:t?here (?:you (?:go|are)|it is|they are)|attached|voil[aà])\W*"
-)
 _CLAUSE_END = re.compile(r"(?<=\?) |[.!,;] ")
 # Higher than for a whole request, because the other clauses are ignored.
 _CLAUSE_THRESHOLD = 0.8
-DONE_BY_TITLE = "/action done …"
-_DENIED_BY = {
-    "/action done": _UNFINISHED,
-    DONE_BY_TITLE: _UNFINISHED,
-    "/action snooze": _REMIND_OTHERS,
-    "/meeting schedule": _ORGANISED_VOTE,
-    "/practice accept": REFUSAL,
-    "/practice new": _NOTHING_TO_SHARE,
-}
 # Unlike "Can you…?" and "How do I…?", these never ask for a change.
 FACTUAL_QUESTION = re.compile(
     r"(?:which|who|whose|when|why(?! not| don)|did|does"
@@ -192,7 +72,7 @@ def classify_request(
 
     as_command = f"/{line.lower()}"
     exact = as_command if as_command in intents else classifier.phrase_intent(words)
-    exact = next((name for name, matches in _WORDINGS.items() if matches(line)), exact)
+    exact = settled_intent(line) or exact
     is_vote = VOTE_REQUEST.fullmatch(line)
     if exact and possible(exact):
         predictions = [Prediction(exact, 1.0)]
@@ -203,9 +83,7 @@ def classify_request(
         predictions = [Prediction(name, 1.0)]
     else:
         predictions = _as_poll(line, _predict(line, possible, intents))
-    predictions = [
-        p for p in predictions if not _is_denied(intents.get(p.intent), line)
-    ]
+    predictions = [p for p in predictions if not is_denied(intents.get(p.intent), line)]
     predictions.append(Prediction(UNCLEAR, 0))
     best = predictions[0]
     if best.intent == OTHER_LANGUAGE or _is_foreign(line, words):
@@ -293,19 +171,6 @@ def _predict(
         if ranked[0].intent in candidates and ranked[0].probability > _CLAUSE_THRESHOLD:
             clear.append(ranked)
     return clear[0] if len(clear) == 1 else predictions
-
-
-def _is_denied(intent: Intent | None, line: str) -> bool:
-    """Whether the wording rules out an intent, above all one that is hard to undo."""
-    if intent is None:
-        return False
-    if _BARE_HANDOVER.fullmatch(line):
-        return True
-    if intent.name == "/sig leave":
-        return bool(_FROM_MEETING.search(line) or _NEGATED.search(line))
-    if denial := _DENIED_BY.get(intent.name):
-        return bool(denial.search(line))
-    return intent.effect is Effect.DESTROYS and bool(_NEGATED.search(line))
 
 
 def _is_likely(

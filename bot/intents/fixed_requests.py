@@ -5,8 +5,8 @@ from typing import NamedTuple
 
 from bot.intents.catalogue import Catalogue
 from bot.intents.choices import Choice, Invocation, Recognition
-from bot.intents.classification import CHANGED_CLUSTER
 from bot.intents.vote_requests import ASKING
+from bot.intents.wordings import CHANGED_CLUSTER
 
 _PLEASE = rf"(?:{ASKING})?(?:please )?"
 _NEW = rf"{_PLEASE}(?:(?:add|create|record|make|propose) (?:an? )?(?:new )?|new )"
@@ -63,6 +63,13 @@ _REQUESTS = (
         rf"(?:did|has|have) {_EVERYONE} (?:reply|replied|answer(?:ed)?)(?: yet)?{_END}",
         "/sig pending",
         "Show who hasn't replied",
+        asks_first=False,
+    ),
+    _Request(
+        r"(?:sorry,? )?(?:I|we) (?:have no|(?:do not|don.t) have an?y?) "
+        r"(?:\w+ )?practi",
+        "/sig ask list",
+        "Show the surveys",
         asks_first=False,
     ),
     _Request(

@@ -162,4 +162,5 @@ def _new_time(
         day = meeting.starts_local.date()
         step = relativedelta(weeks=1 if target == "next week" else 4)
         return f"{format_day(day + step)} {time}".strip()
-    return f"{full_date([target] if target else [], context)} {time}".strip()
+    days = [target] if target and target not in slots.MONTHS else []
+    return f"{full_date(days, context)} {time}".strip()

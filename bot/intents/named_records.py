@@ -8,12 +8,7 @@ from bot.domain.common.text import series
 from bot.intents import own_actions
 from bot.intents.catalogue import OFF_TOPIC, UNCLEAR, WAITING, Catalogue
 from bot.intents.choices import Choice, Invocation, Recognition, choice_for
-from bot.intents.classification import (
-    DONE_BY_TITLE,
-    FACTUAL_QUESTION,
-    REFUSAL,
-    classify_request,
-)
+from bot.intents.classification import FACTUAL_QUESTION, classify_request
 from bot.intents.context import ActionCopy, Context
 from bot.intents.copies import for_clusters, named_copies
 from bot.intents.titles import (
@@ -24,6 +19,7 @@ from bot.intents.titles import (
     find_quoted,
     sharing_most_words,
 )
+from bot.intents.wordings import DONE_BY_TITLE, REFUSAL
 
 _BY_TITLE = (
     *("/action done", "/action show", "/action take", "/action due"),
@@ -46,6 +42,7 @@ _OTHER_OWNER = re.compile(
     rf"(?:^|[:,.] )({_NAME}) (?:will |should |to )?(?:[a-z]+s|(?<=ll |ld |to )[a-z]+) "
     rf"the [^:,.]+(?:, not| instead of) {_NAME}\W*$"
 )
+_THE_TASK = re.compile(r"\bthe ((?:[\w-]+ ){1,3})(?:task|action)\b")
 _ABOUT_A_RULE = re.compile(
     r"\b(?:allowed|permitted|entitled|obliged|mandatory|must|limit|rule)\b",
     re.IGNORECASE,
@@ -235,6 +232,21 @@ def recognise_named_action(
         return Recognition(name, [choice_for(name, "", catalogue, context)])
     request = named.ref if name == "/action done" else named.line
     return _with_title(name, choice_for(name, request, catalogue, context), named)
+
+
+def recognise_mentioned_action(
+    line: str, recognition: Recognition, catalogue: Catalogue, context: Context
+) -> Recognition | None:
+    """Show "the keynote task" with its buttons, if it's unclear what to do with it."""
+    mention = _THE_TASK.search(line)
+    if recognition.is_sure or mention is None or "/action" not in catalogue.commands:
+        return None
+    titles = {**context.managed_actions, **context.other_actions}
+    refs = sharing_most_words(mention[1], titles)
+    if len(refs) != 1:
+        return None
+    name = "/action show"
+    return Recognition(name, [choice_for(name, refs[0], catalogue, context)])
 
 
 def _one_of_several(line: str, context: Context) -> NamedAction | None:

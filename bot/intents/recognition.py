@@ -15,6 +15,7 @@ from bot.intents.invitations import recognise_guest_by_email, recognise_member_b
 from bot.intents.named_records import (
     recognise_actions_to_cancel,
     recognise_managed_action,
+    recognise_mentioned_action,
     recognise_mistaken_decision,
     recognise_named_action,
     recognise_named_record,
@@ -28,6 +29,7 @@ from bot.intents.series_breaks import (
 )
 from bot.intents.slot_filling import describe_section
 from bot.intents.slots import REFERENCE, URL, find_dates, in_english
+from bot.intents.titles import sharing_most_words
 from bot.intents.vote_requests import (
     ENDING_A_VOTE,
     VOTE_REQUEST,
@@ -55,6 +57,10 @@ _REMIND = re.compile(
     r"(?!.*\b(?:meeting|M-\d+|reply|to)\b)"
     r"((?:[A-Z]|<@|.*\b(?:overdue|late|actions?)\b)[^?]*)\??"
 )
+_LATE_SO_REMIND = re.compile(
+    r"(?i)(the [\w ]+) (?:is|are) (?:late|overdue), "
+    r"(?:please )?remind (?:him|her|them)\W*"
+)
 # The comment may be about anything, so only the words before the colon count.
 _COMMENT_REQUEST = re.compile(
     r"(?is)(?:please |I(?: want| would like|['\u2019]d like) to |I have )?"
@@ -69,8 +75,8 @@ _PROMISE = re.compile(
     r"(?:prepare|send|write|draft|finish|submit) [^?]+ (?:by|for|before) ([^?]+)"
 )
 _ASSIGNMENT = re.compile(
-    r"(?P<owner>[A-Z]\w+)(?: [A-Z]\w+)? (?:will|should|is going to) "
-    r"(?:write|draft) [^?]+"
+    r"(?P<asked>[Aa]sk )?(?P<owner>[A-Z]\w+)(?: [A-Z]\w+)? "
+    r"(?(asked)to|(?:will|should|is going to) (?:write|draft)) [^?]+"
 )
 _FOR_EVERY_CLUSTER = re.compile(
     r"(?i)(?:(?:all|each|every) clusters?|every(?:one|body)) to [a-z]+ [^?]+"
@@ -137,6 +143,7 @@ def _recognise_sentence(
             recognise_own_action(line, recognition, catalogue, context)
             or recognise_managed_action(line, recognition, catalogue, context)
             or recognise_named_action(line, recognition, catalogue, context)
+            or recognise_mentioned_action(line, recognition, catalogue, context)
             or recognise_named_record(line, recognition, catalogue, context)
             or _promised_action(line, recognition, catalogue, context)
             or recognition
@@ -176,6 +183,8 @@ def _typed_comment(section: str, comment: str, catalogue: Catalogue) -> Recognit
 
 def _chased(line: str, titles: Mapping[str, str]) -> str:
     """Return whom to remind of what; a survey counts only if an action is about it."""
+    if (late := _LATE_SO_REMIND.fullmatch(line)) and sharing_most_words(line, titles):
+        return f"about {late[1]}"
     match = _REMIND.fullmatch(line)
     known = " ".join(titles.values()).lower()
     is_action = titles and all(word in known for word in _BALLOT.findall(line))
@@ -242,13 +251,13 @@ def _promised_action(
 
 
 def _is_task(line: str, context: Context) -> bool:
-    """Whether a statement has an owner, and a deadline or a text to write."""
+    """Whether a sentence says who is to do something."""
     promise = _PROMISE.fullmatch(line)
     if promise and find_dates(in_english(promise[1])):
         return True
-    if writing := _ASSIGNMENT.fullmatch(line):
+    if assignment := _ASSIGNMENT.fullmatch(line):
         return any(
-            writing["owner"] in name.split() for name in context.names().values()
+            assignment["owner"] in name.split() for name in context.names().values()
         )
     return bool(_FOR_EVERY_CLUSTER.fullmatch(line))
 

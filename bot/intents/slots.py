@@ -136,7 +136,7 @@ _DATE = re.compile(
     r"|(?:end )?(?<!next )(?<!\d )week \d\d?(?![:.]\d| [A-Z])"
     rf"|end (?:next )?(?:week|month|{_MONTH})|(?:{_WEEKDAY}) next week"
     rf"|(?:next )?(?:{_WEEKDAY})|next (?:week|month)|last month"
-    r"|the \d\d?(?:st|nd|rd|th)"
+    r"|the \d\d?(?:st|nd|rd|th)(?! (?:hour|half|part|item|\d+ minute))"
     rf"|today|tomorrow|yesterday|Easter|Christmas|{_MONTH})(?!\w)"
 )
 _CLOCK = r"\d\d?(?:[:hu]\d\d(?: ?(?:[ap]m|h|uhr))?|(?:\.\d\d)? ?(?:[ap]m|h|uhr))\b"

@@ -40,7 +40,8 @@ def find_named(line: str, titles: Mapping[str, str]) -> NamedAction | None:
         stems = _stems(title)
         shared = len(stems & asked)
         is_enough = shared > 1 or (shared and shared / len(stems) >= _MIN_SHARE)
-        if is_enough or _quotes(line, title):
+        is_other_task = ref.startswith("A") and not _has_object(asked, title)
+        if (is_enough and not is_other_task) or _quotes(line, title):
             scores[ref] = shared
     best = [ref for ref, score in scores.items() if score == max(scores.values())]
     if len(best) != 1:
@@ -56,8 +57,7 @@ def sharing_most_words(line: str, titles: Mapping[str, str]) -> list[str]:
     nouns = _stems(" ".join(_NOUN_OF_VERB.findall(line))) & asked
     scores = {}
     for ref, title in titles.items():
-        # Its verb alone doesn't name it: "send the list" isn't "send the logo".
-        if _stems(title.partition(" ")[2] or title) & asked or _stems(title) & nouns:
+        if _has_object(asked, title) or _stems(title) & nouns:
             scores[ref] = len(_stems(title) & asked)
     return [ref for ref, score in scores.items() if score == max(scores.values())]
 
@@ -87,6 +87,11 @@ def find_answer(line: str, texts: Mapping[str, str]) -> NamedAction | None:
     asked = _stems(line)
     shared = asked & _stems(named.title)
     return named if 2 * len(shared) >= len(asked) and _is_specific(shared) else None
+
+
+def _has_object(asked: set[str], title: str) -> bool:
+    """Whether more than a task's verb is named: "find a room" isn't "find a bus"."""
+    return bool(_stems(title.partition(" ")[2] or title) & asked)
 
 
 def _quotes(line: str, title: str) -> bool:

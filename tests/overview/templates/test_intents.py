@@ -388,6 +388,7 @@ def outcome(text):
         ),
         ("Sorry, I cannot assist to the meeting of 13 April", "/meeting list"),
         ("I can't come on Monday", "/meeting rsvp M-5 no"),
+        ("send me the template", "/meeting template M-5"),
         ("send me the minutes template", "/meeting template M-5"),
         ("I need the template for the minutes of February", "/meeting template M-6"),
         ("Count me in for February and March", "/meeting list"),

@@ -649,6 +649,16 @@ CHAIR = replace(
             "move the March meeting to the week before",
             "/meeting move M-3 to 2 March 2027 10:00",
         ),
+        ("the venue is late, remind him", "/action remind about the venue"),
+        ("add David to the survey task", "/action show A-2"),
+        ("rename the keynote task to Find two speakers", "/action show A-1"),
+        ("I can come after all", "/meeting rsvp M-2 yes"),
+        ("we have no practice to share", "/sig ask list"),
+        (
+            "ask Bruno to add the cost to his paper",
+            "/action ask Bruno to add the cost to his paper",
+        ),
+        ("move the March meeting to April", "/meeting move M-3"),
         ("next meeting is in Ghent", "/meeting move M-2 in Ghent"),
         (
             "The March meeting will be in person in Ghent, at our office, Quay 82.",
@@ -716,5 +726,24 @@ def test_meeting_keeps_its_place_unless_a_new_one_is_stated(text):
     assert not [line for line in offered(text) if re.search(r"move M-\d in ", line)]
 
 
-def test_having_no_practice_opens_no_form():
-    assert "/practice new" not in offered("we have no practice to share")
+@pytest.mark.parametrize("subject", ["EHDS", "the budget item", "the venue"])
+def test_moving_something_to_another_meeting_moves_no_meeting(subject):
+    text = f"move {subject} to the March meeting"
+
+    choices = recognise(text, CATALOGUE, CHAIR).choices
+
+    assert not [each for each in choices if "/meeting move" in each.invocation.line]
+
+
+def test_verb_alone_names_no_action():
+    text = "David cannot find a hotel, it's blocked"
+
+    choices = recognise(text, CATALOGUE, CHAIR).choices
+
+    assert not [each for each in choices if "A-1" in each.invocation.line]
+
+
+def test_first_hour_is_no_date():
+    (choice,) = recognise("I'll only join for the first hour", CATALOGUE, CHAIR).choices
+
+    assert not choice.unmatched
