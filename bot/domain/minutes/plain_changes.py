@@ -22,7 +22,7 @@ _ABOUT_TASK = any_of(rf"""{_MOVES}, held over, it, them, rest, (?<!no )time, giv
 _BEFORE_DEADLINE = any_of(rf"""(?<!back )by, due, now, becomes, deadline, not yet,
     latest, target, eta, (?:new|revised|with) (?:date|term|time), {_MOVES} on,
     {_ABOUT_TASK},?(?: \w+){{0,3}} (?:to|until|till|within|before),
-    (?:needs?|has) (?:until|till), we (?:said|set|fix(?:ed)?|noted)(?: for)?,
+    (?:needs?|has|gets) (?:until|till), we (?:said|set|fix(?:ed)?|noted)(?: for)?,
     (?:will|ll) (?:\w+ (?:it|them)|be)(?: sent| ready| done)?(?: on| for)?,
     (?:leave it|(?:aim|promis|expect)\w*(?: \w+){{0,4}}) (?:for|on|at)""")
 _DEADLINE = (

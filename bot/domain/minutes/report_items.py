@@ -18,8 +18,11 @@ _HAS_SUBJECT = re.compile(r"\w+ (?:for|of) \w+(?: is| was|:) ")
 _LABELLED_PROMISE = re.compile(r"[^:]{1,60}: will be \w+")
 # Such a task has no object of its own, at most the topic that it was found under.
 _CONTINUATION = re.compile(
-    r"(?:Do|Finish|Complete|Have)(?: it| them)?(?: instead)?(?= \(| of |$)"
+    r"(?:Do|Finish|Finali[sz]e|Complete|Have)(?: it| them)?(?: instead)?(?= \(| of |$)"
+    r"|Deliver(?= \(|$)"
+    r"|Get (?=until |till |\w+ more (?:week|month)|another (?:week|month))"
 )
+_BARE_VERB = re.compile(r"(\w+)(?: it| them)?(?: \([^()]+\))?")
 
 
 def sets_task(item: NotesItem) -> bool:
@@ -54,6 +57,14 @@ def is_report(item: NotesItem) -> bool:
 def continues_task(item: NotesItem) -> bool:
     """Whether an item is like "Finish it", and so only says who goes on with a task."""
     return bool(_CONTINUATION.match(item.text))
+
+
+def repeats_verb(item: NotesItem, action: NotesItem) -> bool:
+    """Whether an item only has an action's owner and verb, like "Send (Figures)"."""
+    bare = _BARE_VERB.fullmatch(item.text)
+    if bare is None or not stems(bare[1]) & verb_of(action):
+        return False
+    return action.is_copy or not set(item.owners).isdisjoint(action.outcome.owners)
 
 
 def has_continuation(text: str, item: NotesItem) -> bool:

@@ -18,7 +18,13 @@ from bot.domain.minutes.notes.prose import (
 )
 from bot.domain.minutes.notes.round_table import split_after_result
 from bot.domain.minutes.notes.vocabulary import FEW, mentions
-from bot.domain.minutes.report_items import has_continuation, is_report, sets_task
+from bot.domain.minutes.report_items import (
+    has_continuation,
+    is_report,
+    repeats_verb,
+    sets_task,
+    verb_of,
+)
 from bot.domain.minutes.status_lists import report_lines
 from bot.domain.minutes.task_words import overlaps, stems
 
@@ -93,10 +99,25 @@ def read_passages(
     numbers = {number for action in actions for number in action.numbers}
     cite = partial(_with_citations, actions=actions, reads_numbers=reads_numbers)
     sentences = (
-        [cite(_unless_linked(each, numbers)) for each in line]
+        [cite(_unless_linked(each, numbers)) for each in _with_promises(line, actions)]
         for line in _read_lines(lines, items, key_of)
     )
     return [passage for line in sentences for passage in _passages(line)]
+
+
+def _with_promises(
+    line: Sequence[Sentence], actions: Sequence[NotesItem]
+) -> Iterator[Sentence]:
+    """Take "Figures: Anna will send by Friday" for a report on "Send the figures"."""
+    words = set[str]().union(*(sentence.words for sentence in line))
+    named = [
+        each for each in actions if (stems(each.outcome.text) - verb_of(each)) & words
+    ]
+    for sentence in line:
+        if any(repeats_verb(item, each) for item in sentence.items for each in named):
+            yield replace(sentence, is_other_business=False, has_status=True)
+        else:
+            yield sentence
 
 
 def _unless_linked(sentence: Sentence, numbers: set[int]) -> Sentence:

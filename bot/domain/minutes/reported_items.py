@@ -13,7 +13,12 @@ from bot.domain.minutes.notes import signals
 from bot.domain.minutes.notes.people import starts_with_verb
 from bot.domain.minutes.notes.prose import reports_ongoing_work
 from bot.domain.minutes.notes.vocabulary import mentions
-from bot.domain.minutes.report_items import continues_task, is_report, sets_task
+from bot.domain.minutes.report_items import (
+    continues_task,
+    is_report,
+    repeats_verb,
+    sets_task,
+)
 from bot.domain.minutes.reports import Report
 
 
@@ -84,7 +89,13 @@ def unless_reported(
     if _is_mention(item) and (is_change or (own and item.has_free_status)):
         return None
     is_stated = item.numbers or item.row or item.is_cancelled
-    is_handover = mentions(f"^{signals.HANDOVER}", item.text) or continues_task(item)
+    is_handover = (
+        mentions(f"^{signals.HANDOVER}", item.text)
+        or continues_task(item)
+        or any(
+            item in each.items and repeats_verb(item, each.action) for each in reports
+        )
+    )
     if is_stated or not (is_change or (own and (is_handover or is_report(item)))):
         return item
     if (is_change and (is_handover or not sets_task(item))) or item.has_free_status:

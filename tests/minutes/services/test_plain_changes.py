@@ -289,3 +289,39 @@ def test_new_job_is_no_task(database):
     group = after_first_minutes(database, notes)
 
     assert not group.actions()
+
+
+@pytest.mark.parametrize(
+    "report",
+    [
+        "Registration page: not ready, Piet gets until 1 March.",
+        "Registration page: still missing, Piet will make it by 1 March.",
+        "Registration page: Piet will make by 1 March.",
+        "Registration page: Piet will deliver by 1 March.",
+    ],
+)
+def test_promise_without_an_object_is_a_new_date_and_no_new_task(group, report):
+    group.save(2, f"{PRESENT}- {report}")
+
+    assert page_of(group) == ("Piet Sousa", date(2027, 3, 1), "open")
+    assert len(group.actions()) == len(ROWS)
+
+
+@pytest.mark.parametrize(
+    ("line", "task"),
+    [
+        ("Poster: Piet will make it by 1 March.", "Make it (Poster)"),
+        ("Page banner: Anna will make by 1 March.", "Make (Page banner)"),
+        (
+            "Flyer: half done. Looks good. Anna to print it by 1 March.",
+            "Print it (Flyer)",
+        ),
+        ("Update: half done. Looks good. Anna to print it by 1 March.", "Print it"),
+        ("Piet: half done. Looks good. Anna to print it by 1 March.", "Print it"),
+    ],
+)
+def test_other_task_without_an_object_is_named_after_its_line(group, line, task):
+    group.save(2, f"{PRESENT}- {line}")
+
+    assert page_of(group) == ("Piet Sousa", date(2027, 2, 1), "open")
+    assert group.actions()[-1].title == task

@@ -121,3 +121,94 @@ def test_promise_to_finish_is_no_result(group):
     text = "- Anna: interviews planned, will do them by 1 March"
 
     assert not any(item.selected for item in group.preview(2, text).draft.to_review)
+
+
+@pytest.mark.parametrize("marker", ["Decision: ", "- Agreed: ", "Decisions\n- "])
+def test_task_after_a_marked_decision_is_not_lost(group, marker):
+    decision = "The workshop is free. Piet will update the website by 3 March"
+
+    assert tasks(group, f"{marker}{decision}.") == [
+        decision,
+        "Piet Update the website 3/3",
+    ]
+
+
+@pytest.mark.parametrize(
+    "decision",
+    [
+        "Piet will chair the workshop",
+        "The workshop is free. The ministry will pay for the room",
+        "The workshop is free. Piet will not be there",
+    ],
+)
+def test_decision_without_a_further_task_adds_none(group, decision):
+    assert tasks(group, f"Decision: {decision}.") == [decision]
+
+
+@pytest.mark.parametrize(
+    ("line", "task"),
+    [
+        ("Piet asked Anna to send news by 3 March.", "Anna Send news 3/3"),
+        ("The chair asked all clusters to send news by 3 March", "all Send news 3/3"),
+        ("Letter: Piet asked everybody to send news by 3 March", "all Send news 3/3"),
+        ("I asked the members to send news by 3 March.", "all Send news 3/3"),
+        (
+            "Zora reminded Anna and Piet to send news by 3 March",
+            "Anna Piet Send news 3/3",
+        ),
+        ("Members are invited to send news by 3 March.", "all Send news 3/3"),
+        ("We agreed that Anna would send news by 3 March.", "Anna Send news 3/3"),
+        ("It was agreed that Anna sends news by 3 March.", "Anna Send news 3/3"),
+        ("Anna confirmed that she will send news by 3 March.", "Anna Send news 3/3"),
+        ("Anna committed to writing news by 3 March.", "Anna Write news 3/3"),
+        ("Anna kindly offered to send news by 3 March.", "Anna Send news 3/3"),
+        ("The room will be booked by Anna by 3 March.", "Anna Book the room 3/3"),
+        ("Anna will read the plan before the next call", "Anna Read the plan"),
+    ],
+)
+def test_reported_task_with_a_deadline_is_a_task(group, line, task):
+    assert tasks(group, f"- {line}") == [task]
+
+
+@pytest.mark.parametrize(
+    ("line", "suggested"),
+    [
+        ("Piet asked Anna to book the room.", ["Book the room"]),
+        ("Piet invited all members to attend the fair.", []),
+        ("The slides will be circulated by Piet.", ["Circulate the slides"]),
+        ("The ministry invited all members to send news by 3 March.", []),
+        ("Piet asked Anna to send news by 3 March, but she declined.", []),
+        ("Piet asked Anna to explain the budget.", []),
+        ("Piet asked the ministry to send news.", []),
+    ],
+)
+def test_other_reported_task_is_at_most_suggested(group, line, suggested):
+    items = group.preview(2, f"We had a long talk.\n\n- {line}").draft.items
+
+    assert [(item.text, item.selected) for item in items] == [
+        (text, False) for text in suggested
+    ]
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "No objections to publishing under CC BY",
+        "There was agreement that the paper is published under CC BY",
+        "The group endorsed the work plan",
+        "Piet was elected vice chair",
+        "Green light for the June workshop",
+    ],
+)
+def test_agreement_in_other_words_is_suggested_as_a_decision(group, line):
+    draft = group.preview(2, f"We had a long talk.\n\n- {line}.").draft
+
+    assert [(i.text, i.is_decision) for i in draft.overlooked.values()] == [
+        (line, True)
+    ]
+
+
+def test_agreed_task_without_a_deadline_is_still_a_decision(group):
+    decision = "We agreed that Anna will write the foreword"
+
+    assert tasks(group, f"- {decision}.") == [decision]

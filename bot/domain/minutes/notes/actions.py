@@ -52,7 +52,8 @@ _FOR_BOTH = re.compile(r"(?:, | \()both( (?:by|before|until) [^()]+)\)?")
 _RAISED = rf"\b{vocabulary.RAISED}(?: on| am)?:? $"
 # That is when an action without a date is due.
 _BY_NEXT_MEETING = re.compile(
-    r"(?:(?:,? (?:by|until|before)|,(?: for)?| [-\u2013]) (?:the )?next meeting"
+    r"(?:(?:,? (?:by|until|before)|,(?: for)?| [-\u2013]) "
+    r"(?:the )?next (?:meeting|call)"
     r"| \((?:(?:by|before|for) )?(?:the )?next meeting\)"
     r"| (?:for|by) next time|, no (?:date|deadline)(?: yet)?)"
     r"(?=[).]*$|\. \([^()]+\)$)"

@@ -461,9 +461,7 @@ class ItemCollector:
         others = (
             sentence
             for sentence in prose.split_statements(line.text)
-            if has_vote
-            or not self._prose_tasks.states_commitment(sentence)
-            or self._assembly.agrees(sentence)
+            if has_vote or not self._prose_tasks.only_sets_task(sentence)
         )
         self._add_prose(" ".join(others))
 
@@ -487,6 +485,8 @@ class ItemCollector:
         if isinstance(item, ProposedDecision):
             if not is_empty:
                 self._decisions.add_marked(item, self._list)
+                if item.selected:
+                    self._prose_tasks.add_from_decision(item.text, line)
         elif not is_empty or item.number:
             done = item.is_done or bool(line.checked)
             if line.is_struck and line.cells and not done:  # done, or dropped?

@@ -70,6 +70,10 @@ _DECIDES = any_of(r"""we(?:.re| are) (?:not )?going (?:to|with|for|ahead),
     (?:this|that) (?:is|was) (?:\w+ )?(?:agreed|decided), also agreed,
     (?<=[,] )agreed(?=\W*$),
     (?:idea|proposal) .* (?:is|was) (?:rejected|turned down),
+    no objections? to, no(?:body| one) objected to, there was agreement (?:that|to),
+    (?:we|group) (?:endorsed|supported(?= \w+ing)), ^green light for,
+    (?:was|is) (?:elected|appointed)(?: as)?(?: the| our)?
+    (?:vice|chair|editor|secretary),
     (?:is|are) fixed, fixed(?=:| at), set at,
     ^(?:the \w+(?: \w+)?|it) will (?:be|have|take place)""")
 

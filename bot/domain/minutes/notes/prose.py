@@ -271,11 +271,16 @@ def find_assignment(sentence: str, people: NameRecogniser) -> tuple[str, str] | 
     return None
 
 
+def short_label(text: str, people: NameRecogniser) -> str:
+    """Return the "Flyer" of "Flyer: half done", unless it is someone's name."""
+    label = _SHORT_LABEL.match(text)
+    return label[1] if label and not people.is_person(label[1]) else ""
+
+
 def only_noun(sentence: str, people: NameRecogniser) -> str:
     """Return what "it" may refer to: "the flyer", if a sentence names nothing else."""
-    label = _SHORT_LABEL.match(sentence)
-    if label and not people.is_person(label[1]):
-        return label[1]
+    if label := short_label(sentence, people):
+        return label
     nouns = _NOUN_PHRASE.findall(sentence[:_MAX_TOPIC])
     return nouns[0] if len(nouns) == 1 else ""
 

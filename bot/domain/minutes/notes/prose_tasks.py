@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from itertools import pairwise
 
 from bot.domain.minutes.notes import (
     loose,
@@ -28,12 +29,16 @@ from bot.domain.minutes.notes.models import (
     ProposedAction,
 )
 from bot.domain.minutes.notes.people import NameRecogniser, starts_with_verb
+from bot.domain.minutes.notes.reported_tasks import reported_task
 from bot.domain.minutes.notes.template.action_lines import read_tasks, with_topic
 
 _GROUP_NAME = re.compile(
     r"(?i)(?:(?!the |an? )\w+ ){1,3}(?:sig|group|meeting)(?:[,:]| [-\u2013\d]|$)"
 )
 _PLAIN_HEADING = re.compile(r"(?!AOB|Other|Misc)\w+(?: \w+){0,2}")
+_NO_TOPIC = (
+    f"{vocabulary.ACTION}|{vocabulary.DECISION}|notes?|update|status|next|aob|other"
+)
 _SUBJECT = re.compile(r"[A-ZÀ-Þ]\w+(?: [A-ZÀ-Þ]\w+)?(?=[ :])")
 _SAME_DATE = re.compile(r",? (?:by |with )?(?:the )?same (?:date|deadline)(?=\W*$)")
 _ARROW = re.compile(r"\w+ (?:[-=]>|→) ")
@@ -54,6 +59,10 @@ class ProseTaskCollector:
         """The number of firm tasks."""
         return len(self._assigned)
 
+    @property
+    def _is_casual(self) -> bool:
+        return self._assembly.may_be_casual and not self._assembly.speaks_german
+
     def assigned(self, listed: Sequence[ProposedAction]) -> list[ProposedAction]:
         """Return the firm tasks, unticked if a ``listed`` action may repeat them."""
         return [_unless_listed(each, listed) for each in self._assigned]
@@ -66,7 +75,11 @@ class ProseTaskCollector:
         """Add the tasks of a paragraph; ``previous`` is the line above it."""
         people = self._reader.people
         for before, sentence, after in _with_neighbours(line.text):
-            topic = _subject_of(sentence, before, people) or _topic_of(line, previous)
+            topic = (
+                _subject_of(sentence, before, people)
+                or _label_of(line, people)
+                or _topic_of(line, previous)
+            )
             task = with_next_deadline(sentence, after, self._reader)
             task = self._with_same_date(task)
             is_statement = _is_statement(sentence)
@@ -76,7 +89,7 @@ class ProseTaskCollector:
                 continue
             is_request = loose.is_request(sentence[:MAX_ITEM_LENGTH])
             if (is_statement or is_request) and len(self._guessed) < MAX_GUESSES:
-                is_commitment = self.states_commitment(sentence)
+                is_commitment = self._states_commitment(sentence)
                 # Notes may open like "Port logistics SIG", in which "Port" is no owner.
                 is_title = not previous and _GROUP_NAME.match(task)
                 planned = "" if is_title else self._planned_task(task)
@@ -90,12 +103,30 @@ class ProseTaskCollector:
                     for each in guessed
                 ]
 
-    def states_commitment(self, sentence: str) -> bool:
+    def add_from_decision(self, text: str, line: NotesLine) -> None:
+        """Add the task of a decision like "No fee. Anna to update the website"."""
+        for before, sentence in pairwise(prose.split_statements(text)):
+            if _is_statement(sentence):
+                topic = _subject_of(sentence, before, self._reader.people)
+                self.add_assigned(sentence, line, topic, is_review=False)
+
+    def _states_commitment(self, sentence: str) -> bool:
         """Whether a sentence says, rather than asks, that someone will do something."""
         people = self._reader.people
         return _is_statement(sentence) and prose.is_commitment(
             people.with_author(sentence), people
         )
+
+    def only_sets_task(self, sentence: str) -> bool:
+        """Whether a sentence is a task, and not a decision as well.
+
+        "We agreed that Jo will write it" is both, unless it has a deadline.
+        """
+        task = reported_task(sentence, self._reader.people) if self._is_casual else ""
+        if task and vocabulary.mentions("agreed|decided", sentence):
+            return self._reader.is_ahead(self._reader.read(task))
+        is_task = bool(task) or self._states_commitment(sentence)
+        return is_task and not self._assembly.agrees(sentence)
 
     def add_assigned(
         self, sentence: str, line: NotesLine, topic: str, *, is_review: bool
@@ -121,8 +152,10 @@ class ProseTaskCollector:
         return _SAME_DATE.sub(f" by {due:%-d %B %Y}", sentence) if due else sentence
 
     def _planned_task(self, sentence: str) -> str:
-        is_casual = self._assembly.may_be_casual and not self._assembly.speaks_german
-        return loose.find_task(sentence, self._reader.people) if is_casual else ""
+        if not self._is_casual:
+            return ""
+        people = self._reader.people
+        return reported_task(sentence, people) or loose.find_task(sentence, people)
 
     def _read_loose(
         self,
@@ -139,7 +172,8 @@ class ProseTaskCollector:
         """
         is_conditional = vocabulary.mentions(_CONDITION, sentence)
         has_arrow = bool(planned and _ARROW.match(sentence))
-        if planned and not is_commitment:
+        is_reported = bool(planned and reported_task(sentence, self._reader.people))
+        if planned and (is_reported or not is_commitment):
             sentence = planned
         is_dated = has_owner_and_deadline(sentence, self._reader)
         if not (planned or is_dated or is_commitment):
@@ -150,6 +184,7 @@ class ProseTaskCollector:
         is_doubtful = (
             line.is_struck
             or is_conditional
+            or (is_reported and not self._reader.is_ahead(action))
             or is_hedged(sentence)
             or self._assigned[MAX_ITEMS:]
         )
@@ -183,6 +218,12 @@ def _antecedent(sentence: str, before: str, people: NameRecogniser) -> tuple[str
         return ()
     is_alone = not any(map(str.isupper, before[subject.end() :]))
     return (subject[0],) if is_alone and people.are_members(subject[0]) else ()
+
+
+def _label_of(line: NotesLine, people: NameRecogniser) -> str:
+    """Return the "Survey" of "Survey: the draft is ready", but no marker."""
+    label = prose.short_label(line.text, people)
+    return "" if vocabulary.mentions(_NO_TOPIC, label) else label
 
 
 def _topic_of(line: NotesLine, previous: str) -> str:

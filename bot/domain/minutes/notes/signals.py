@@ -54,9 +54,10 @@ EXTENSION = (
     rf"|({_AMOUNT}) more|another) (week|month)s?"
 )
 CHANGE = any_of(rf"""{HANDOVER}, postpon\w+, delayed, pushed, slipped, extended, moved,
-    slips? to, needs? (?:(?:{_AMOUNT}) more|another) (?:week|month)s?,
-    held over, new (?:date|deadline|time), (?:needs?|time) (?:until|till), more time,
-    try(?:ing)? again, we (?:move|push|shift|extend) (?:it|this|that|them)""")
+    slips? to, (?:needs?|gets) (?:(?:{_AMOUNT}) more|another) (?:week|month)s?,
+    held over, new (?:date|deadline|time), (?:needs?|gets|time) (?:until|till),
+    more time, try(?:ing)? again,
+    we (?:move|push|shift|extend) (?:it|this|that|them)""")
 _RESULT = f"{vocabulary.DONE}|(?!{CHANGE}){PAST}"
 DAY = rf"\d\d?(?:th|[./] ?\d+|(?: of)? (?:{'|'.join(month_abbr[1:]).lower()})\w*)"
 _IN_DOUBT = (

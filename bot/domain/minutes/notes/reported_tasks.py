@@ -1,0 +1,72 @@
+"""Recognise tasks in reported speech, such as "Jo asked Anna to book the room"."""
+
+import re
+
+from bot.domain.group.owners import means_everyone
+from bot.domain.minutes.notes import signals, vocabulary
+from bot.domain.minutes.notes.people import NameRecogniser
+from bot.domain.minutes.notes.vocabulary import mentions
+
+_OWNER = r"(?:[Tt]he )?(?P<owner>\w+(?: (?:and )?\w+)??)"
+_TASK = r"(?P<verb>[a-z]+)(?P<rest> .+)"
+_ASKED = "(?:ask(?:ed|s)|reminded|invited|urged)"
+_AGREED = (
+    rf"(?i:we|it was|the group) (?:also )?(?:agreed|decided) that {_OWNER} "
+    rf"(?:(?:will|would|should) |(?=[a-z]+s )){_TASK}"
+)
+_PASSIVE = (
+    r"(?P<object>[Tt]he \w+(?: \w+){,3}?) will be (?P<verb>[a-z]+) by "
+    r"(?P<owner>[A-ZÀ-Þ]\w+(?: (?:and )?[A-ZÀ-Þ]\w+)?)(?P<rest>.*)"
+)
+_WORDINGS = tuple(
+    re.compile(rf"(?:^|(?<=: )){wording}")
+    for wording in (
+        rf"(?P<speaker>\w+(?: \w+)??) (?:also )?{_ASKED} {_OWNER} to {_TASK}",
+        rf"{_OWNER} (?:is|are|was|were) (?:invited|reminded|urged) to {_TASK}",
+        rf"{_OWNER} (?:{vocabulary.SAID}|promised) that s?he (?:will|would) {_TASK}",
+        rf"{_OWNER} (?:accepted|committed|kindly \w+ed|plans) to {_TASK}",
+        _AGREED,
+        _PASSIVE,
+    )
+)
+_INSIDERS = ("i", "we", "the chair")
+_ALL = ("clusters", "members")
+_NO_TASK = (
+    # These are done in the meeting itself, or only for those who want to.
+    r"^(?:explain|present|introduce|clarify|summari[sz]e|describe|repeat|say|tell|show"
+    r"|speak|chair|open|take (?:the )?(?:minutes|notes)|attend|join|come|visit)"
+    # These say who carries on with something.
+    rf"|^\w+ (?:it|them)|{signals.HANDOVER}"
+    # What became of the request follows.
+    r"|(?<=, )(?:but|and s?he)"
+)
+
+
+def reported_task(sentence: str, people: NameRecogniser) -> str:
+    """Reword such a sentence as "Anna will book the room"; else return ""."""
+    matches = (wording.search(sentence) for wording in _WORDINGS)
+    match = next(filter(None, matches), None)
+    verb = _base_form(match["verb"]) if match else ""
+    if match is None or not verb or _is_from_outside(match, people):
+        return ""
+    thing = match.groupdict().get("object")
+    task = f"{verb} t{thing[1:]}{match['rest']}" if thing else verb + match["rest"]
+    owner = match["owner"]
+    if mentions(_NO_TASK, task):
+        return ""
+    if means_everyone(owner) or owner.lower() in _ALL:
+        return f"All will {task}"
+    return f"{owner} will {task}" if people.are_members(owner) else ""
+
+
+def _is_from_outside(match: re.Match[str], people: NameRecogniser) -> bool:
+    """Whether a request is like "The ministry invited all clusters to apply"."""
+    speaker = match.groupdict().get("speaker", "we")
+    return not (speaker.lower() in _INSIDERS or people.are_members(speaker))
+
+
+def _base_form(word: str) -> str:
+    """Return the verb of "books", "booking" or "booked", if it is a known one."""
+    stem = re.sub(r"(?:ing|ed|e?s)$", "", word)
+    forms = (word, vocabulary.IRREGULAR.get(word), stem, f"{stem}e")
+    return next((form for form in forms if form and form in vocabulary.VERBS), "")
