@@ -73,7 +73,7 @@ def named_copies(ref: str, line: str, context: Context) -> list[ActionCopy]:
     titles = {**context.own_actions, **context.managed_actions, **context.other_actions}
     title = " ".join(titles.get(copy.ref, "") for copy in copies)
     request, *exceptions = _EXCEPT.split(line)
-    if context.managed_actions and _EVERYONE.match(request):
+    if context.managed_actions and (exceptions or _EVERYONE.match(request)):
         left_out = _named_clusters(" ".join(exceptions), title, context)
         if exceptions and not left_out:
             return []

@@ -63,7 +63,7 @@ class WrittenAgenda:
     def is_for_month_of(self, day: date) -> bool:
         """Whether its title names that month, as in "Agenda for February"."""
         titles = (line.text for line in self.head if mentions(AGENDA, line.text))
-        return any(re.search(rf"(?i)(?<!\d )\b{day:%B}\b", title) for title in titles)
+        return any(re.search(rf"(?<!\d )\b{day:%B}\b", title) for title in titles)
 
 
 def classify_agenda(name: str, text: str) -> Classification | None:

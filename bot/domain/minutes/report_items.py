@@ -18,7 +18,7 @@ _HAS_SUBJECT = re.compile(r"\w+ (?:for|of) \w+(?: is| was|:) ")
 _LABELLED_PROMISE = re.compile(r"[^:]{1,60}: will be \w+")
 # Such a task has no object of its own, at most the topic that it was found under.
 _CONTINUATION = re.compile(
-    r"(?:Do|Finish|Finali[sz]e|Complete|Have)(?: it| them)?(?: instead)?(?= \(| of |$)"
+    r"(?:Do|Finish|Complete|Have)(?: it| them)?(?: instead)?(?= \(| of |$)"
     r"|Deliver(?= \(|$)"
     r"|Get (?=until |till |\w+ more (?:week|month)|another (?:week|month))"
 )

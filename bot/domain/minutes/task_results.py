@@ -42,7 +42,7 @@ _RESULTS = {
     "open": f"{_COMPLETED}|{_PUBLISHED}|{_IS}open",
     _COLLECTS: f"{_COMPLETED}|got|collected|{_RECEIVED}",
     "book reserve secure fix schedule arrange confirm find": (
-        f"{_COMPLETED}|booked|reserved|secured|confirmed|fixed"
+        f"{_COMPLETED}|booked|reserved|secured|confirmed|fixed|arranged"
     ),
     "look search": f"{_COMPLETED}|found",
     "hold run host organise organize": f"{_COMPLETED}|held|ran|(?:took|taken) place",

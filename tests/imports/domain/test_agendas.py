@@ -1,5 +1,7 @@
 """Recognising and reading whole agendas. All are fictional."""
 
+from datetime import date
+
 import pytest
 
 from bot.domain.common.errors import InvalidInputError
@@ -253,3 +255,18 @@ def test_topics_of_one_item_do_not_replace_the_agenda(first):
     agenda = read_agenda(f"{first}\nTopics:\n- Stand\n- Travel")
 
     assert agenda.items[0].title == "Fees"
+
+
+@pytest.mark.parametrize(
+    ("title", "is_for_may"),
+    [
+        ("Agenda for May", True),
+        ("Agenda (may change)", False),
+        ("Agenda, 11 May", False),
+        ("Agenda\nSent in May", False),
+    ],
+)
+def test_only_a_month_on_its_own_in_the_title_counts(title, is_for_may):
+    agenda = read_agenda(f"{title}\n1. Welcome\n2. Fees\n3. AOB")
+
+    assert agenda.is_for_month_of(date(2027, 5, 18)) is is_for_may

@@ -325,3 +325,9 @@ def test_other_task_without_an_object_is_named_after_its_line(group, line, task)
 
     assert page_of(group) == ("Piet Sousa", date(2027, 2, 1), "open")
     assert group.actions()[-1].title == task
+
+
+def test_booking_is_done_when_it_is_arranged(group):
+    group.save(2, f"{PRESENT}- The room is arranged.")
+
+    assert group.actions()[1].status == "done"

@@ -72,6 +72,7 @@ def offer(text, context):
             "due A-4 5 February 2027",
         ),
         ("cancel the figures action for Porto", "cancel A-3"),
+        ("the member figures are done, except for Norway", "done A-2 to A-4"),
         ("cancel the figures action", "cancel A-1 to A-4"),
         ("who hasn't sent the member figures?", "list"),
         ("who still has to send the member figures?", "list"),

@@ -122,7 +122,8 @@ class ProseTaskCollector:
 
         "We agreed that Jo will write it" is both, unless it has a deadline.
         """
-        task = reported_task(sentence, self._reader.people) if self._is_casual else ""
+        is_read = self._is_casual and _is_statement(sentence)
+        task = reported_task(sentence, self._reader.people) if is_read else ""
         if task and vocabulary.mentions("agreed|decided", sentence):
             return self._reader.is_ahead(self._reader.read(task))
         is_task = bool(task) or self._states_commitment(sentence)
