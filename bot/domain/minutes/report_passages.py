@@ -216,11 +216,13 @@ def _source_of(item: NotesItem, lines: dict[str, set[str]]) -> str:
     if item.row is not None:  # a paragraph may share a table row's words by chance
         similar = [line for line in similar if line in verbatim or item.is_mention]
     found = [line for line in lines if has_continuation(line, item)] or similar
-    return max(
-        found,
-        key=lambda line: (line in verbatim, len(words & lines[line]), -len(line)),
-        default="",
-    )
+    with_topic = stems(item.text)
+
+    def rank(line: str) -> tuple[int, ...]:
+        shared = len(words & lines[line]), len(with_topic & lines[line])
+        return line in verbatim, *shared, -len(line)
+
+    return max(found, key=rank, default="")
 
 
 def _quotes(text: str, item: NotesItem) -> bool:

@@ -331,3 +331,16 @@ def test_booking_is_done_when_it_is_arranged(group):
     group.save(2, f"{PRESENT}- The room is arranged.")
 
     assert group.actions()[1].status == "done"
+
+
+def test_promise_without_an_object_belongs_to_its_own_line(database):
+    row = "1 | Send the member figures | All | 1 February 2027 | Open"
+    group = after_first_minutes(database, table(row))
+    lines = (
+        "- Figures: Piet sent his. Tallinn still missing, Anna will send by Friday.\n"
+        "- All to send a logo by 28 February"
+    )
+
+    items = group.preview(2, PRESENT + lines).draft.items
+
+    assert [item.text for item in items if not item.numbers] == ["Send a logo"]
