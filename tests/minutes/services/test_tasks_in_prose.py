@@ -160,6 +160,7 @@ def test_decision_without_a_further_task_adds_none(group, decision):
         ("We agreed that Anna would send news by 3 March.", "Anna Send news 3/3"),
         ("It was agreed that Anna sends news by 3 March.", "Anna Send news 3/3"),
         ("Anna confirmed that she will send news by 3 March.", "Anna Send news 3/3"),
+        ("We agreed that all clusters will send news by 3 March.", "all Send news 3/3"),
         ("Anna committed to writing news by 3 March.", "Anna Write news 3/3"),
         ("Anna kindly offered to send news by 3 March.", "Anna Send news 3/3"),
         ("The room will be booked by Anna by 3 March.", "Anna Book the room 3/3"),
@@ -212,3 +213,11 @@ def test_agreed_task_without_a_deadline_is_still_a_decision(group):
     decision = "We agreed that Anna will write the foreword"
 
     assert tasks(group, f"- {decision}.") == [decision]
+
+
+def test_agreement_for_all_without_a_deadline_is_only_a_decision(group):
+    rule = "We agreed that all clusters will share one practice a year"
+
+    items = group.preview(2, f"We had a long talk.\n\n- {rule}.").draft.items
+
+    assert [(item.text, item.is_decision) for item in items] == [(rule, True)]

@@ -36,6 +36,7 @@ _GROUP_NAME = re.compile(
     r"(?i)(?:(?!the |an? )\w+ ){1,3}(?:sig|group|meeting)(?:[,:]| [-\u2013\d]|$)"
 )
 _PLAIN_HEADING = re.compile(r"(?!AOB|Other|Misc)\w+(?: \w+){0,2}")
+_AGREED = "agreed|decided"
 _NO_TOPIC = (
     f"{vocabulary.ACTION}|{vocabulary.DECISION}|notes?|update|status|next|aob|other"
 )
@@ -122,9 +123,8 @@ class ProseTaskCollector:
 
         "We agreed that Jo will write it" is both, unless it has a deadline.
         """
-        is_read = self._is_casual and _is_statement(sentence)
-        task = reported_task(sentence, self._reader.people) if is_read else ""
-        if task and vocabulary.mentions("agreed|decided", sentence):
+        task = self._reported_task(sentence) if _is_statement(sentence) else ""
+        if task and vocabulary.mentions(_AGREED, sentence):
             return self._reader.is_ahead(self._reader.read(task))
         is_task = bool(task) or self._states_commitment(sentence)
         return is_task and not self._assembly.agrees(sentence)
@@ -156,7 +156,14 @@ class ProseTaskCollector:
         if not self._is_casual:
             return ""
         people = self._reader.people
-        return reported_task(sentence, people) or loose.find_task(sentence, people)
+        return self._reported_task(sentence) or loose.find_task(sentence, people)
+
+    def _reported_task(self, sentence: str) -> str:
+        """Reword a reported task; an agreement for all without a deadline is a rule."""
+        task = reported_task(sentence, self._reader.people) if self._is_casual else ""
+        if task.startswith("All ") and vocabulary.mentions(_AGREED, sentence):
+            return task if self._reader.is_ahead(self._reader.read(task)) else ""
+        return task
 
     def _read_loose(
         self,
@@ -173,7 +180,7 @@ class ProseTaskCollector:
         """
         is_conditional = vocabulary.mentions(_CONDITION, sentence)
         has_arrow = bool(planned and _ARROW.match(sentence))
-        is_reported = bool(planned and reported_task(sentence, self._reader.people))
+        is_reported = bool(planned and self._reported_task(sentence))
         if planned and (is_reported or not is_commitment):
             sentence = planned
         is_dated = has_owner_and_deadline(sentence, self._reader)

@@ -12,7 +12,7 @@ _TASK = r"(?P<verb>[a-z]+)(?P<rest> .+)"
 _ASKED = "(?:ask(?:ed|s)|reminded|invited|urged)"
 _AGREED = (
     rf"(?i:we|it was|the group) (?:also )?(?:agreed|decided) that {_OWNER} "
-    rf"(?:(?:will|would|should) |(?=[a-z]+s )){_TASK}"
+    rf"(?:(?:will|would|should) |(?=(?!clusters|members)[a-z]+s )){_TASK}"
 )
 _PASSIVE = (
     r"(?P<object>[Tt]he \w+(?: \w+){,3}?) will be (?P<verb>[a-z]+) by "
