@@ -26,7 +26,8 @@ _WHICH_CLUSTERS = re.compile(r"(?i)(?:who|which|how many)\b")
 _NAMES = r"(?:(?:the |and )?[A-ZÀ-Þ<][^\s,]*,? ?)+"
 # Those who receive the work, or are thanked for help, haven't done it.
 _BYSTANDERS = re.compile(rf"\b(?:(?<!time )to|with|cc|[Tt]hanks|you),? {_NAMES}")
-_SPEAKER = re.compile(r"(?i).*?\b(?:I|we)\b.*?(?:\b(?:from|for|give|gave)\b|$)")
+# In "Eva, I sent it", only a name after "from", "for" or "give" could be the owner's.
+_OWN_REPORT = re.compile(r"(?i).*?\b(?:I|we)\b.*?(?:\b(?:from|for|give|gave)\b|$)")
 _MARK_AS_VERB = re.compile(r"(?i)\bmark (?=(?:the|my|our|it|as|all)\b)")
 _WORD = re.compile(r"\w+")
 
@@ -81,7 +82,7 @@ def named_copies(ref: str, line: str, context: Context) -> list[ActionCopy]:
             copy for copy in copies if copy.is_open and copy.cluster not in left_out
         ]
     request = _MARK_AS_VERB.sub("", _BYSTANDERS.sub("", request))
-    named = _named_clusters(_SPEAKER.sub("", request, count=1), title, context)
+    named = _named_clusters(_OWN_REPORT.sub("", request, count=1), title, context)
     return [copy for copy in copies if copy.cluster in named]
 
 

@@ -89,16 +89,16 @@ def unless_reported(
     if _is_mention(item) and (is_change or (own and item.has_free_status)):
         return None
     is_stated = item.numbers or item.row or item.is_cancelled
-    is_handover = (
+    is_same_work = (
         mentions(f"^{signals.HANDOVER}", item.text)
         or continues_task(item)
         or any(
             item in each.items and repeats_verb(item, each.action) for each in reports
         )
     )
-    if is_stated or not (is_change or (own and (is_handover or is_report(item)))):
+    if is_stated or not (is_change or (own and (is_same_work or is_report(item)))):
         return item
-    if (is_change and (is_handover or not sets_task(item))) or item.has_free_status:
+    if (is_change and (is_same_work or not sets_task(item))) or item.has_free_status:
         return None
     is_remark = item.is_review or reports_ongoing_work(item.text) or not item.owners
     return (

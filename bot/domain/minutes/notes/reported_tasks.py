@@ -10,12 +10,13 @@ from bot.domain.minutes.notes.vocabulary import mentions
 _OWNER = r"(?:[Tt]he )?(?P<owner>\w+(?: (?:and )?\w+)??)"
 _TASK = r"(?P<verb>[a-z]+)(?P<rest> .+)"
 _ASKED = "(?:ask(?:ed|s)|reminded|invited|urged)"
+# The verb may be in the present tense, but "all clusters" doesn't end in one.
 _AGREED = (
     rf"(?i:we|it was|the group) (?:also )?(?:agreed|decided) that {_OWNER} "
     rf"(?:(?:will|would|should) |(?=(?!clusters|members)[a-z]+s )){_TASK}"
 )
 _PASSIVE = (
-    r"(?P<object>[Tt]he \w+(?: \w+){,3}?) will be (?P<verb>[a-z]+) by "
+    r"[Tt]he (?P<object>\w+(?: \w+){,3}?) will be (?P<verb>[a-z]+) by "
     r"(?P<owner>[A-ZÀ-Þ]\w+(?: (?:and )?[A-ZÀ-Þ]\w+)?)(?P<rest>.*)"
 )
 _WORDINGS = tuple(
@@ -49,8 +50,9 @@ def reported_task(sentence: str, people: NameRecogniser) -> str:
     verb = _base_form(match["verb"]) if match else ""
     if match is None or not verb or _is_from_outside(match, people):
         return ""
-    thing = match.groupdict().get("object")
-    task = f"{verb} t{thing[1:]}{match['rest']}" if thing else verb + match["rest"]
+    if passive_subject := match.groupdict().get("object"):
+        verb += f" the {passive_subject}"
+    task = verb + match["rest"]
     owner = match["owner"]
     if mentions(_NO_TASK, task):
         return ""
