@@ -27,9 +27,11 @@ _LENGTH = re.compile(
     r"^(?!.*\b(?:by|later|earlier|longer|shorter|more)\b)"
     r".*\b(?:make|only|lasts?|long|length|duration|shorten|extend)\b"
 )
+_MEETING = r"(?:[\w ]{,25}\bmeeting(?: (?:on|of|in) [\w .]{,20}?)?|M-\d+)"
+_ENDS_AT = r"(?:will |should |must )?(?:ends?|finish(?:es)?) at "
+NEW_END = re.compile(rf"{_MEETING} {_ENDS_AT}\d[\d:.h]* ?(?:[ap]m)?[.!]?")
 _NEW_PLACE = re.compile(
-    r"(?:[\w ]{,25}\bmeeting(?: (?:on|of|in) [\w .]{,20}?)?|M-\d+) "
-    r"(?:is|will be|takes place|will take place)(?: now| held)? "
+    rf"{_MEETING} (?:is|will be|takes place|will take place)(?: now| held)? "
     r"(?:(?:in person,? )?(?P<place>in (?P<town>[A-ZÀ-Þ][\w-]+)[^.?]*)|online)[.!]?"
 )
 # As in "move it to the week after".
@@ -140,6 +142,8 @@ def _new_time(
         english = change[1] if target else f"at {change[1]}"
     english = _NEIGHBOURING_PERIOD.sub(r"by 1 \1\2 \3", english)
     time = slots.find_time(english)
+    if meeting and time and re.search(_ENDS_AT, english) and "start" not in english:
+        time = f"{meeting.starts_local:%H:%M}-{time}"
     shift = slots.find_duration(english)
     if shift and not shift.days and _LENGTH.search(english):
         minutes = shift.hours * 60 + shift.minutes

@@ -10,6 +10,7 @@ from bot.intents.choices import Choice, Invocation, Recognition, choice_for
 from bot.intents.classification import classify_request
 from bot.intents.context import Context
 from bot.intents.copies import for_named_copies
+from bot.intents.deferred_topics import recognise_topic_to_defer
 from bot.intents.fixed_requests import recognise_fixed_request
 from bot.intents.invitations import recognise_guest_by_email, recognise_member_by_email
 from bot.intents.named_records import (
@@ -145,6 +146,7 @@ def _recognise_sentence(
             or recognise_named_action(line, recognition, catalogue, context)
             or recognise_mentioned_action(line, recognition, catalogue, context)
             or recognise_named_record(line, recognition, catalogue, context)
+            or recognise_topic_to_defer(line, recognition, catalogue, context)
             or _promised_action(line, recognition, catalogue, context)
             or recognition
         )

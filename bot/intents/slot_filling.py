@@ -195,7 +195,11 @@ def _person_slots(
     person = values["person"] or ("" if named[1:] else "".join(named))
     if intent.name != "/meeting rsvp":
         return {"person": person, "cluster": ""} if person else {}
-    is_own = not person or {"i", "me", "my"}.intersection(words)
+    is_other = person or any(
+        folding.fold(member.name).partition(" ")[0] == words[0]
+        for member in context.members()
+    )
+    is_own = not is_other or {"i", "me", "my"}.intersection(words)
     return {} if is_own or values["reply"] == "substitute" else {"reply": ""}
 
 

@@ -5,7 +5,7 @@ from collections.abc import Callable, Mapping
 
 from bot.intents.catalogue import Effect, Intent
 from bot.intents.free_text import AGENDA_TOPIC, QUESTION_TO_ALL
-from bot.intents.meeting_slots import read_new_place
+from bot.intents.meeting_slots import NEW_END, read_new_place
 from bot.intents.slot_filling import REASON_THEN_CANCEL
 from bot.intents.vote_requests import VOTE_REQUEST
 
@@ -30,7 +30,7 @@ _TEMPLATE = re.compile(
     r"(?:,? (?:again|please))*\W*$"
 )
 # What goes to another meeting is a topic or a task.
-_TO_ANOTHER_MEETING = re.compile(
+TO_ANOTHER_MEETING = re.compile(
     r"(?i)^(?:please )?\w+ (?!.*\b(?:meeting|call|M-\d+) to )"
     r"[^,.]+ to the \w+ (?:meeting|call|agenda)\W*$"
 )
@@ -109,7 +109,7 @@ _WORDINGS: Mapping[str, Callable[[str], object]] = {
     "/sig privacy": _DELETE_MY_DATA.search,
     "/meeting rsvp": _ABOUT_REPLIES.fullmatch,
     "/meeting attendance": _WHO_CAME.fullmatch,
-    "/meeting move": read_new_place,
+    "/meeting move": lambda line: read_new_place(line) or NEW_END.fullmatch(line),
     "/action list": _SOMEONES_ACTIONS.fullmatch,
     "/sig ask": QUESTION_TO_ALL.fullmatch,
     "/whitepaper export": _EDIT_IN_WORD.fullmatch,
@@ -130,7 +130,7 @@ _DENIED_BY = {
     "/action snooze": _REMIND_OTHERS,
     "/meeting schedule": _ORGANISED_VOTE,
     "/practice accept": REFUSAL,
-    "/meeting move": _TO_ANOTHER_MEETING,
+    "/meeting move": TO_ANOTHER_MEETING,
 }
 
 

@@ -8,10 +8,11 @@ import pytest
 
 from bot.features.registry import HELP, INTENTS
 from bot.intents.catalogue import Catalogue
-from bot.intents.context import Context
+from bot.intents.context import ClusterMember, Context
 from bot.intents.recognition import recognise
 
 from support.meetings.factories_meetings import make_meeting
+from support.meetings.meeting_group import make_item
 
 CATALOGUE = Catalogue(
     INTENTS, {name: {"", "new", *HELP.subcommands(name)} for name in HELP.commands}
@@ -747,3 +748,42 @@ def test_first_hour_is_no_date():
     (choice,) = recognise("I'll only join for the first hour", CATALOGUE, CHAIR).choices
 
     assert not choice.unmatched
+
+
+@pytest.mark.parametrize(
+    ("text", "line"),
+    [
+        ("Rita will attend on 9 March", "/meeting rsvp M-3"),
+        ("Rita can't come on 9 March", "/meeting rsvp M-3"),
+        ("Rita and I will attend on 9 March", "/meeting rsvp M-3 yes"),
+    ],
+)
+def test_news_of_an_email_member_is_not_the_senders_reply(text, line):
+    rita = ClusterMember("", "Rita Exemplo", "Lisboa Bio")
+    context = replace(CONTEXT, members=lambda: [rita])
+
+    assert recognise(text, CATALOGUE, context).choices[0].invocation.line == line
+
+
+@pytest.mark.parametrize(
+    ("text", "line"),
+    [
+        ("the meeting on 9 March ends at 11:00", "/meeting move M-3 to 10:00-11:00"),
+        ("the next meeting will finish at 11.30", "/meeting move M-2 to 10:00-11:30"),
+        ("M-3 ends at 1pm", "/meeting move M-3 to 10:00-1pm"),
+    ],
+)
+def test_new_end_keeps_the_start(text, line):
+    assert offered(text) == [line]
+
+
+@pytest.mark.parametrize("verb", ["move", "postpone", "Please push"])
+def test_topic_for_a_later_meeting_leads_to_its_agenda(verb):
+    first, second, third = CONTEXT.upcoming
+    second = replace(second, agenda=(make_item(1, 1, title="NIS2 deadlines"),))
+    context = replace(CONTEXT, upcoming=[first, second, third])
+
+    found = recognise(f"{verb} NIS2 to the August meeting", CATALOGUE, context)
+
+    assert [each.invocation.line for each in found.choices] == ["/meeting agenda M-3"]
+    assert "“NIS2 deadlines”" in found.choices[0].label
