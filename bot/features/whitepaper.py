@@ -134,6 +134,7 @@ _COMMANDS = (
         check=section_handlers.check_section,
         help="edit a section, by number or title",
         rank=5,
+        button="Edit section",
         intents=(
             IntentSpec(
                 Effect.CHANGES, "Edit the section “{section}”", arguments="{section}"
@@ -161,6 +162,7 @@ _COMMANDS = (
         check=section_handlers.check_comment,
         help="comment on a section or suggest new wording",
         rank=7,
+        button="Comment",
         intents=(
             IntentSpec(
                 Effect.CHANGES,

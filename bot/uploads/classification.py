@@ -15,6 +15,7 @@ from bot.domain.practices import offline_form
 from bot.domain.practices.extraction.practice import is_case_study
 from bot.domain.whitepaper.markup.markers import MAX_BYTES, looks_like_a_draft
 from bot.domain.whitepaper.paper_import.manuscripts import looks_like_a_paper
+from bot.domain.whitepaper.paper_import.pasted_sections import announces_section
 from bot.paper_import.word.bookmarks import snapshot_of
 from bot.sandbox import isolated
 from bot.uploads import workbooks
@@ -57,7 +58,8 @@ def _classify(name: str, data: bytes) -> Classification:
     if not _is_csv(name) and (agenda := classify_agenda(name, text)):
         return agenda
     score = looks_like_notes(text)
-    if name and score < NOTES_THRESHOLD and looks_like_a_paper(text):
+    is_paper = looks_like_a_paper if name else announces_section
+    if score < NOTES_THRESHOLD and is_paper(text):
         kind = ContentKind.PAPER
     elif is_table and score < _CERTAINLY_NOTES and _is_tabular(name, data, text):
         return Classification(kind=ContentKind.TABLE, is_guess=not _is_csv(name))

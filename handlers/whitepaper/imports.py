@@ -1,15 +1,18 @@
 """`/whitepaper import`: import a draft or an existing paper, and resolve conflicts."""
 
+from dataclasses import replace
 from functools import partial
 
 from slack_sdk.models.views import View
 
-from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.errors import InvalidInputError, NotAllowedError
 from bot.domain.common.files.content import ContentKind, require_size
 from bot.domain.common.permissions import Permission
 from bot.domain.whitepaper.paper_import.conflicts import ConflictView
 from bot.domain.whitepaper.paper_import.pasted_outlines import refuse_outline
+from bot.domain.whitepaper.paper_import.pasted_sections import read_section
 from bot.domain.whitepaper.paper_import.tracking import KnownNames
+from bot.services.whitepaper import sections as section_service
 from bot.services.whitepaper.paper_import import commands as paper_imports
 from bot.services.whitepaper.paper_import import suggestions as import_suggestions
 from bot.services.whitepaper.paper_import import undo as import_undo
@@ -102,7 +105,7 @@ def _preview_file(request: Request, file: SharedFile) -> None:
     """Preview what an edited draft or an existing paper would change."""
     _require_may_upload(request)
     if not file.name:
-        refuse_outline(file.data.decode(errors="replace"))
+        file = _as_chapter(request, file)
     may_import = _may_import(request)
     upload = paper_uploads.read_upload(
         request.deps.db,
@@ -132,6 +135,23 @@ def _preview_file(request: Request, file: SharedFile) -> None:
         preview = _store_preview(request, version)
         target = _suggestions_target(request, preview)
         request.reply(_preview_message(request, preview, target))
+
+
+def _as_chapter(request: Request, pasted: SharedFile) -> SharedFile:
+    """Give a pasted text the heading of the section that it names, if any."""
+    text = pasted.data.decode(errors="replace")
+    refuse_outline(text)
+    section = read_section(text)
+    if section is None:
+        return pasted
+    if not _may_import(request):
+        # This tells anyone but the section's owner to send a comment instead.
+        request.read(section_service.section_for_editing, name=section.name)
+        raise NotAllowedError(
+            "Please paste your text into the section's form.",
+            next_step=f"/whitepaper edit {section.name}",
+        )
+    return replace(pasted, data=section.markdown.encode())
 
 
 def _known_names(request: Request) -> KnownNames:

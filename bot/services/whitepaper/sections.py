@@ -238,9 +238,11 @@ def require_writer(work: UserUnitOfWork, section: StoredSection) -> None:
     if section.owner_cluster_id == work.caller.actor.cluster_id:
         require_confirmed(work.caller.actor)
     owner = owner_label(section, member_labels(work))
+    command = f"/whitepaper comment {section.section.key}"
     raise NotAllowedError(
         f"Only the editors and the owner ({owner}) can edit {section.section.title}. "
-        f"You can comment with /whitepaper comment {section.section.key}"
+        f"You can comment with {command}",
+        next_step=command,
     )
 
 
