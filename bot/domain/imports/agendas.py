@@ -1,6 +1,7 @@
 """Recognise and read an agenda that was written outside Convenor."""
 
 import re
+from calendar import month_name
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
@@ -24,6 +25,10 @@ _NO_ITEMS = "I can't find any agenda items. Please put each on its own line."
 # Unlike "Our research agenda".
 _TITLE = (
     rf"(?:^|(?:draft|proposed|provisional|{vocabulary.MEETING}|m-\d+)\W+)(?:{AGENDA})"
+)
+_ONLY_TITLE = re.compile(
+    r"(?i)(?:draft )?agenda(?: for (?:the )?"
+    rf"(?:{'|'.join(month_name[1:])}|next|M-\d+)(?: meeting)?)?:?"
 )
 _MINUTES = rf"(?<!\d )(?<!\d\) )(?:{vocabulary.TITLE})"
 _OUTCOME = rf"^(?:{vocabulary.ACTION}|{vocabulary.DECISION})(?= ?:)"
@@ -109,7 +114,7 @@ def read_agenda(text: str) -> WrittenAgenda:
         raise file_error(_NO_ITEMS)
     head = lines[: starts[0]]
     omitted = [struck.strip("~") for struck in _STRUCK.findall(text)]
-    titles = [line.text for line in head if line.text.lower().strip(":") != "agenda"]
+    titles = [line.text for line in head if not _ONLY_TITLE.fullmatch(line.text)]
     omitted += titles + rest
     items: list[AgendaItem] = []
     seen: set[str] = set()

@@ -270,3 +270,17 @@ def test_only_a_month_on_its_own_in_the_title_counts(title, is_for_may):
     agenda = read_agenda(f"{title}\n1. Welcome\n2. Fees\n3. AOB")
 
     assert agenda.is_for_month_of(date(2027, 5, 18)) is is_for_may
+
+
+@pytest.mark.parametrize(
+    ("title", "is_quoted"),
+    [
+        ("Agenda for January", False),
+        ("Draft agenda for the March meeting:", False),
+        ("Agenda for M-4", False),
+        ("Agenda for the next meeting", False),
+        ("Agenda for January, please read the budget first", True),
+    ],
+)
+def test_title_that_only_names_the_meeting_is_not_left_out(title, is_quoted):
+    assert bool(read_agenda(f"{title}\n1. Fees\n2. Fair").omitted) is is_quoted

@@ -294,3 +294,21 @@ def test_title_is_what_the_authors_call_their_practice():
     assert extract_practice(text).title == "Pilot nurse"
     assert extract_practice(text).description == text
     assert not extract_practice("We rent a portal. It is called Medix.").title
+
+
+@pytest.mark.parametrize(
+    "lead",
+    [
+        "Fwd from Bo:\n\n",
+        "---------- Forwarded message ---------\n",
+        "FYI, see below.\n\n-----Original Message-----\n",
+    ],
+)
+def test_line_above_a_forwarded_email_is_left_out_with_its_header(lead):
+    header = "From: Bo Example <bo@mail.example>\nSubject: our good practice\n"
+    text = f"{lead}{header}\nDear Ada,\n\nNight nurses\n\n{BODY}"
+
+    content = extract_practice(text)
+
+    assert (content.title, content.description) == ("Night nurses", BODY)
+    assert omitted_credits(text)[0] == lead.partition("\n")[0]

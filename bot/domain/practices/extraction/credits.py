@@ -35,9 +35,10 @@ _COVERING_NOTE = re.compile(
     r"(?:here(?: is|.s)|please find|below is|attached is)"
     r"[^.:\d\n]{,60}[.:]?)? *\n"
 )
-# A saved email has only its subject, as a heading.
+# A saved email has only its subject, as a heading. A forwarded one has a line above.
 _MAIL_HEADER = re.compile(
-    r"(?i)\s*+(?:(?:(?:from|sent|date|to|cc|subject): .*\n)+|# .*\n)"
+    r"(?i)\s*+(?:(?:.{1,60}\n++){1,2}?(?=from: ))??"
+    r"(?:(?:(?:from|sent|date|to|cc|subject): .*\n)+|# .*\n)"
 )
 _SUBJECT = re.compile(r"(?im)^(?:subject:|#) (?:(?:re|fwd?): )*(.*)")
 _FROM_US = "(?:(?:from|for) us|from our side|for the (?:white )?paper)"
