@@ -53,6 +53,8 @@ _OUTCOME = any_of(rf"""{signals.PAST}, {vocabulary.DONE}, ready, live, online, o
     (?<=: )yes(?=\W*$),
     ha(?:s|ve) (?:now |them )?all, final(?![ -]\w),
     (?:is|are|been) (?:now |all |finally |already )?{_IN_PLACE}""")
+# These finish some kinds of task, and say nothing about any other.
+_POSSIBLE_RESULT = r"we (?:now )?have an? \w+(?= for |:|\W*$)|(?:was|been) in touch"
 _UNFINISHED = any_of(rf"""{signals.CHANGE}, (?<!the ){vocabulary.OPEN}(?<!new),
     rest, out of time, \d\d? ?% (?:ready|{FINISHED}),
     (?:is|are|still|just|only) missing, missing (?:is|are),
@@ -128,7 +130,7 @@ class Progress(Enum):
 def states_progress(text: str) -> bool:
     """Whether a text says how something stands, unlike a heading or an instruction."""
     words = f"{_OUTCOME}|{_UNFINISHED}|{_SETBACK}|{signals.CALLED_OFF}"
-    return mentions(words, text) or signals.is_doubtful(text)
+    return mentions(f"{words}|{_POSSIBLE_RESULT}", text) or signals.is_doubtful(text)
 
 
 def subject_of(report: str) -> str:

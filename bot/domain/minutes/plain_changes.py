@@ -18,12 +18,13 @@ from bot.domain.minutes.task_words import stems
 _MOVES = r"(?:mov|push|postpon|extend|prolong|slip|shift)\w*"
 _ABOUT_TASK = any_of(rf"""{_MOVES}, held over, it, them, rest, (?<!no )time, give,
     gave, given""")
+_PROMISE = r"(?:will|ll) (?:\w+ (?:it|them)|be)(?: sent(?: out)?| ready| done)?"
 # "Until" alone is not enough: "Anna is on leave until 3 May".
 _BEFORE_DEADLINE = any_of(rf"""(?<!back )by, due, now, becomes, deadline, not yet,
     latest, target, eta, (?:new|revised|with) (?:date|term|time), {_MOVES} on,
     {_ABOUT_TASK},?(?: \w+){{0,3}} (?:to|until|till|within|before),
     (?:needs?|has|gets) (?:until|till), we (?:said|set|fix(?:ed)?|noted)(?: for)?,
-    (?:will|ll) (?:\w+ (?:it|them)|be)(?: sent| ready| done)?(?: on| for)?,
+    {_PROMISE}(?: on| for| before)?,
     (?:leave it|(?:aim|promis|expect)\w*(?: \w+){{0,4}}) (?:for|on|at)""")
 _DEADLINE = (
     rf"{_BEFORE_DEADLINE}[:,]?(?: is| of)?(?: the)?(?: next)? "

@@ -7,7 +7,7 @@ from bot.domain.minutes.notes import signals
 from bot.domain.minutes.notes.people import starts_with_verb
 from bot.domain.minutes.notes.prose import gives_work
 from bot.domain.minutes.notes.vocabulary import mentions
-from bot.domain.minutes.task_words import stems
+from bot.domain.minutes.task_words import is_subject_of, stems
 
 _FINITE_VERB = rf"(?:{signals.PAST}|is|are|was|were|ha(?:s|ve|d))"
 _STATEMENT = re.compile(
@@ -22,6 +22,7 @@ _CONTINUATION = re.compile(
     r"|Deliver(?= \(|$)"
     r"|Get (?=until |till |\w+ more (?:week|month)|another (?:week|month))"
 )
+_LABELLED_ENTRY = re.compile(r"(\w+(?: \w+){0,2})(?: \([^()]+\))?(?::| [-\u2013]) (.+)")
 _BARE_VERB = re.compile(r"(\w+)(?: it| them)?(?: \([^()]+\))?")
 
 
@@ -48,10 +49,30 @@ def is_report(item: NotesItem) -> bool:
     if item.choices and (item.is_done or item.is_open):
         return True
     if is_instruction:
-        is_task = bool(item.owners) or not re.search(": | - ", item.text)
+        is_task = bool(item.owners) or not re.search(r": | [-\u2013] ", item.text)
     else:
         is_task = bool(item.owners) and not _STATEMENT.search(item.text)
     return not is_task and (item.is_done or item.is_open or not item.selected)
+
+
+def is_status_of(item: NotesItem, task: str) -> bool:
+    """Whether an item is only some of a task's words, and then how that stands."""
+    if item.is_decision or item.row is not None:
+        return False
+    subject, remark = _subject_and_remark(item)
+    is_assigned = item.owners and (item.due or gives_work(remark))
+    is_task = is_assigned or starts_with_verb(remark)
+    return is_subject_of(subject, task) and not is_task
+
+
+def _subject_and_remark(item: NotesItem) -> tuple[str, str]:
+    """Split an entry after its label, which may have been taken for an owner."""
+    if item.written and not (item.owners or item.candidates or item.newcomers):
+        return item.written, item.text
+    if entry := _LABELLED_ENTRY.fullmatch(item.text):
+        return entry[1], entry[2]
+    is_subject = item.is_done and not (item.numbers or sets_task(item))
+    return item.text if is_subject else "", ""
 
 
 def continues_task(item: NotesItem) -> bool:

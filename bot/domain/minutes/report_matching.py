@@ -8,7 +8,13 @@ from bot.domain.minutes.drafts import NotesItem
 from bot.domain.minutes.notes.vocabulary import mentions
 from bot.domain.minutes.report_items import verb_of
 from bot.domain.minutes.report_passages import Passage, Sentence
-from bot.domain.minutes.task_words import main_stems, names_other_part, overlaps, stems
+from bot.domain.minutes.task_words import (
+    main_stems,
+    names_other_part,
+    names_task,
+    overlaps,
+    stems,
+)
 
 # Points of evidence. Any other word, the owner and a place in a review give one each.
 _MAIN_WORD = 2
@@ -24,6 +30,7 @@ _AS_NOUN = (
 )
 _LABEL = re.compile(r"(\w+(?: \w+){1,3}): ")
 _SUBJECT = re.compile(r"the (\w+(?: \w+){0,2}?) (?:is|are|was|were|has|have) ")
+_SUBJECT_OF_STATE = re.compile(r"(\w+(?: \w+){0,3}?)(?:: \w+\W*$| will be )")
 
 
 def assign(
@@ -81,8 +88,14 @@ def evidence_for(action: NotesItem, passage: Passage) -> int:
     main = main_stems(action.outcome.text) - verb
     evidence = sum(_MAIN_WORD if word in main else 1 for word in shared)
     evidence += not first.people.isdisjoint(action.outcome.owners)
-    evidence += any(map(_is_listed, first.items))
+    evidence += any(map(_is_listed, first.items)) or _is_its_subject(first, action)
     return evidence + _CHANGE * any(each.is_change for each in passage[:2])
+
+
+def _is_its_subject(sentence: Sentence, action: NotesItem) -> bool:
+    """Whether a sentence is like "Flyer: OK" or "The flyer will be late"."""
+    subject = _SUBJECT_OF_STATE.match(sentence.text)
+    return subject is not None and names_task(subject[1], action.outcome.text)
 
 
 def _is_listed(item: NotesItem) -> bool:

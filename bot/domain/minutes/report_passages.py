@@ -30,6 +30,7 @@ from bot.domain.minutes.task_words import overlaps, stems
 
 _DELAYED = r"(?:not|\w+n.t) .* (?:will|(?:expects|hopes) to) (?:\w+ ){1,2}(?:it|them)"
 _ALTERS = f"{signals.CHANGE}|{signals.CALLED_OFF}|{_DELAYED}"
+_PROMISE = rf"will be \w+(?: out)? (?:by|before) (?:{signals.DAY}|\w+day|the end)"
 _MAX_LINES = 300
 _MAX_SENTENCES = 4
 _FEW_WORDS = 3
@@ -266,7 +267,8 @@ def _read_sentence(
 
 
 def _is_new(item: NotesItem) -> bool:
-    if mentions(_ALTERS, item.text):
+    is_promise = not item.selected and mentions(_PROMISE, item.text)
+    if is_promise or mentions(_ALTERS, item.text):
         return False
     return item.is_decision or not (item.numbers or is_report(item))
 

@@ -16,16 +16,35 @@ from bot.domain.minutes.notes.vocabulary import mentions
 from bot.domain.minutes.report_items import (
     continues_task,
     is_report,
+    is_status_of,
     repeats_verb,
     sets_task,
 )
 from bot.domain.minutes.reports import Report
+from bot.domain.minutes.status_lists import terse_statuses
 
 
 def without_citations(draft: NotesDraft, reports: Sequence[Report]) -> NotesDraft:
     """Leave out the item of a line like "A-2 in progress", which is only a report."""
     items = (i for i in draft.items if not any(_only_cites(i, r) for r in reports))
     return replace(draft, items=tuple(items))
+
+
+def with_status_entries(draft: NotesDraft, actions: Sequence[NotesItem]) -> NotesDraft:
+    """Read "Flyer: no news" as a review of the flyer's action, under any heading."""
+    tasks = [action.outcome.text for action in actions]
+    items = (
+        _as_review(item) if any(is_status_of(item, task) for task in tasks) else item
+        for item in draft.items
+        if item.is_decision or item.numbers or not terse_statuses(item.text, tasks)
+    )
+    return replace(draft, items=tuple(items))
+
+
+def _as_review(item: NotesItem) -> NotesItem:
+    if item.numbers:
+        return replace(item, is_review=True)
+    return replace(_unticked(item), is_review=True, choices=item.choices)
 
 
 def may_only_cite(item: NotesItem) -> bool:
@@ -135,7 +154,7 @@ def _only_alters(item: NotesItem, reports: Sequence[Report]) -> bool:
         return False
     own = {each.progress for each in reports if item in each.items}
     if any(progress.may_be_dropped for progress in own):
-        return mentions(signals.CALLED_OFF, item.text)
+        return item.is_cancelled or mentions(signals.CALLED_OFF, item.text)
     is_postponed = mentions(signals.CHANGE, item.text) and not item.is_decision
     return Progress.OPEN in own and is_postponed
 

@@ -10,12 +10,12 @@ from bot.domain.minutes.completion import is_unfinished, states_progress
 from bot.domain.minutes.notes import signals, tables, vocabulary
 from bot.domain.minutes.notes.actions import CARRIED_MARK
 from bot.domain.minutes.notes.lines import NotesLine, read_row
-from bot.domain.minutes.notes.people import starts_with_verb
+from bot.domain.minutes.notes.people import EDGES, starts_with_verb
 from bot.domain.minutes.notes.prose import MAX_PARAGRAPH, split_statements
 from bot.domain.minutes.notes.sections import section_of
 from bot.domain.minutes.notes.statuses import STATE
 from bot.domain.minutes.notes.vocabulary import mentions
-from bot.domain.minutes.task_words import overlaps, stems
+from bot.domain.minutes.task_words import is_subject_of, overlaps, stems
 
 _STATUS = (
     rf"(?!new)(?:still |already )?(?:{STATE}|{signals.CALLED_OFF}|late|delayed)"
@@ -23,6 +23,10 @@ _STATUS = (
 )
 _CLOSED = f"{vocabulary.DONE}|{vocabulary.CANCELLED}"
 _NEXT_ENTRY = re.compile(r"[,;] (?![^()]*\))")
+_TERSE_STATUS = re.compile(
+    rf"(?i)(\w+(?: \w+){{0,2}}?) (?:{signals.PAST}|{_CLOSED}|ok|ready|not yet|late"
+    rf"|in progress|ongoing|(?:still )?open|(?:by|until) (?:{signals.DAY}))"
+)
 _ROW_NUMBER = re.compile(r"(?:A-)?[\d.]+")
 _NOUN = re.compile(r"(?i)\b(?:the|an?|our) (\w+)")
 _MAX_POINTS = 20
@@ -46,10 +50,12 @@ def report_lines(
             status = ""
         if line.cells:
             yield from _row_report(line.cells)
+        elif line.text.endswith(" ✓"):
+            yield _with_status(line.text.rstrip(f"✓{EDGES}"), "done")
         elif status:
             yield _with_status(line.text, status)
         else:
-            yield from _entries(line.text)
+            yield from _own_entries(line.text, titles, key_of) or _entries(line.text)
 
 
 def _read(text: str) -> Iterator[NotesLine]:
@@ -154,10 +160,30 @@ def _with_status(entry: str, status: str) -> str:
     elif mentions(vocabulary.DONE, status) and not is_unfinished(status):
         has_own_status = is_unfinished(subject) or mentions(signals.CALLED_OFF, subject)
     else:
-        has_own_status = states_progress(subject)
+        has_own_status = states_progress(subject) or ": " in subject
     if has_own_status:
         return entry
     return " ".join([f"{subject.rstrip('.')}: {status}.", *rest]).removesuffix(".")
+
+
+def terse_statuses(text: str, titles: Sequence[str]) -> list[str]:
+    """Split "survey done, flyer not yet", if it is only about these open actions."""
+    entries = _NEXT_ENTRY.split(text.removesuffix("."))
+    matches = map(_TERSE_STATUS.fullmatch, entries)
+    is_list = all(
+        match and any(is_subject_of(match[1], title) for title in titles)
+        for match in matches
+    )
+    return entries if is_list else []
+
+
+def _own_entries(
+    line: str, titles: Sequence[str], key_of: Callable[[str], str]
+) -> list[str]:
+    """Return a line for each status in "Anna: survey done, flyer not yet"."""
+    name, _, text = line.partition(": ")
+    entries = terse_statuses(text, titles)
+    return [f"{name}: {entry}" for entry in entries] if entries and key_of(name) else []
 
 
 def _entries(line: str) -> list[str]:

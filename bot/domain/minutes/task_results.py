@@ -25,6 +25,7 @@ _RECEIVED = any_of(rf"""rec(?:ei|ie)ved, arrived, c[ao]me in, delivered, handed 
 _PUBLISHED = any_of(f"published, live, online, uploaded, posted, {_IS}up(?! to| for)")
 _SENT = any_of(rf"""sent, circulated, distributed, shared, submitted, e?mailed,
     (?:went|gone) (?:out|round|around|off|in), {_IS}out(?! of| for)""")
+_WE_HAVE = "(?:(?<=we )|(?<=we now ))have(?= an? )"
 _COLLECTS = "get collect gather obtain request"
 _PRODUCED = f"{_COMPLETED}|ready|written|{_PUBLISHED}|{_SENT}|{_RECEIVED}"
 # By a task's verb, what else shows that it is done. A finished text is not yet sent.
@@ -36,17 +37,19 @@ _RESULTS = {
         rf"{_COMPLETED}|ready|final(?! \w)|{_PUBLISHED}"
     ),
     "send circulate distribute share submit forward email provide deliver": (
-        f"{_SENT}|{_RECEIVED}"
+        f"{_SENT}|{_RECEIVED}|launched"
     ),
     "publish upload post launch": f"{_PUBLISHED}|launched|{_IS}out",
     "open": f"{_COMPLETED}|{_PUBLISHED}|{_IS}open",
     _COLLECTS: f"{_COMPLETED}|got|collected|{_RECEIVED}",
     "book reserve secure fix schedule arrange confirm find": (
-        f"{_COMPLETED}|booked|reserved|secured|confirmed|fixed|arranged"
+        f"{_COMPLETED}|booked|reserved|secured|confirmed|fixed|arranged|{_WE_HAVE}"
     ),
-    "look search": f"{_COMPLETED}|found",
+    "look search": f"{_COMPLETED}|found|{_WE_HAVE}",
     "hold run host organise organize": f"{_COMPLETED}|held|ran|(?:took|taken) place",
-    "talk speak meet contact call approach": "talked|spoken?|met|contacted|took place",
+    "talk speak meet contact call approach": (
+        "talked|spoken?|met|contacted|took place|(?:was|been|got) in touch"
+    ),
 }
 _PRODUCTS = {
     "analyse": "analysis",
@@ -62,7 +65,7 @@ _MONTH = f"(?:{'|'.join(month_abbr[1:]).lower()})"
 _FALLS_SHORT = any_of(rf"""(?:ready|(?<!went )live|(?:is|are) {vocabulary.PARTICIPLE})
     (?:on|in) (?:{_MONTH}\w*|\d+\w*|\w+day), in \w+ (?:days|weeks), (?:is|are) held,
     (?:webinar|meeting|workshop|event|session)\W+(?:is )?online,
-    by (?:another|others?|someone)""")
+    by (?:another|others?|someone), in mind""")
 _FOR_COMMENTS = "for (?:comments?|review|feedback|approval)"
 # Without these before it, a speaker may have cancelled or a price dropped.
 _PASSIVE = r"(?:^|(?<=^ )|(?<=is )|(?<=was )|(?<=are )|(?<=were )|(?<=been )|(?<=we ))"
@@ -199,9 +202,7 @@ def _phrases_around(
     preposition, _, rest = after.strip().partition(" ")
     is_by_member = not _head(before) or _is_person(before, task)
     if _head(after):
-        # "Anna got a quote" is only one of the quotes.
-        is_one_of = re.match(" +an? ", after) and not mentions("an?", task)
-        if is_by_member and not is_one_of:
+        if is_by_member and not _is_one_of_several(after, task):
             yield after
     elif is_by_member and before.strip() and preposition in {"to", "with", "into"}:
         yield rest  # "Jo spoke to the bank"
@@ -212,6 +213,14 @@ def _phrases_around(
         yield from named[-1:]
         if mentions("it|them|this|done", verb.string):
             yield from named[:1]
+
+
+def _is_one_of_several(phrase: str, task: str) -> bool:
+    """Whether a phrase is like "a quote", for a task to get the quotes."""
+    if not re.match(" +an? ", phrase) or mentions("an?", task):
+        return False
+    noun = _head(phrase).rpartition(" ")[2]
+    return not mentions(f"the {re.escape(noun.lower())}", task)
 
 
 def _head(phrase: str) -> str:

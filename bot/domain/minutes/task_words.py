@@ -52,6 +52,13 @@ def names_task(phrase: str, task: str) -> bool:
     return words <= stems(task) and bool(words & main_stems(task))
 
 
+def is_subject_of(phrase: str, task: str) -> bool:
+    """Whether a phrase has only a task's words, and is not a name within it."""
+    words = stems(phrase)
+    is_name = phrase[:1].isupper() and f" {phrase}" in task
+    return bool(words) and words <= stems(task) and not is_name
+
+
 def names_other_part(sentence: str, task: str) -> bool:
     """Whether a sentence has "the waste chapter", and a task "the energy chapter"."""
     wanted = _named_parts(task)

@@ -871,9 +871,15 @@ def test_comment_that_work_has_not_started_raises_no_question(group):
     assert "Is this finished?" not in preview
 
 
-def test_thanks_to_a_list_of_people_state_who_came(group):
-    notes = "Thank you for joining today (Anna, Piet and myself). It rained."
-
+@pytest.mark.parametrize(
+    "notes",
+    [
+        "Thank you for joining today (Anna, Piet and myself). It rained.",
+        "Meeting 9 Feb - Anna, Piet, me\n\nIt rained.",
+        "Call on 9 February with Anna, Piet, Zora\n\nIt rained.",
+    ],
+)
+def test_list_of_people_in_the_opening_states_who_came(group, notes):
     assert group.preview(2, notes).draft.attendance.present == ("ee", "pt")
 
 

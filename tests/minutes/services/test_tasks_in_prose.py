@@ -221,3 +221,90 @@ def test_agreement_for_all_without_a_deadline_is_only_a_decision(group):
     items = group.preview(2, f"We had a long talk.\n\n- {rule}.").draft.items
 
     assert [(item.text, item.is_decision) for item in items] == [(rule, True)]
+
+
+@pytest.mark.parametrize(
+    ("line", "expected"),
+    [
+        (
+            "Anna checks the dates, Piet the budget.",
+            ["Anna Check the dates", "Piet Check the budget"],
+        ),
+        (
+            "Anna will draft the flyer and Piet the poster, both by 3 March.",
+            ["Anna Draft the flyer 3/3", "Piet Draft the poster 3/3"],
+        ),
+        (
+            "Action: Anna to write the foreword, Piet the annex and Zora a summary",
+            [
+                "Anna Write the foreword",
+                "Piet Write the annex",
+                "Zora Write a summary",
+            ],
+        ),
+        (
+            "Anna reviews chapter 1, Piet chapter 2, until 5 March.",
+            ["Anna Review chapter 1 5/3", "Piet Review chapter 2 5/3"],
+        ),
+        (
+            "Anna checks the dates by 1 March, Piet the budget by 5 March.",
+            ["Anna Check the dates 1/3", "Piet Check the budget 5/3"],
+        ),
+        (
+            "Anna will send Zora and Piet the budget.",
+            ["Anna Send Zora and Piet the budget"],
+        ),
+        (
+            "Anna will send the editors and Piet the budget.",
+            ["Anna Send the editors and Piet the budget"],
+        ),
+        (
+            "Anna will call the printer and Piet the day after.",
+            ["Anna Call the printer and Piet the day after"],
+        ),
+    ],
+)
+def test_verb_that_is_left_out_is_repeated_for_the_next_owner(group, line, expected):
+    assert tasks(group, f"- {line}") == expected
+
+
+@pytest.mark.parametrize(
+    "owners",
+    [
+        "Anna (with Piet) will",
+        "Anna (+ Piet) will",
+        "Anna with Piet will",
+        "Anna, together with Piet, will",
+        "Anna together with Piet to",
+        "Action: Anna (with Piet) to",
+    ],
+)
+def test_member_who_works_with_the_owner_is_an_owner_too(group, owners):
+    line = f"- {owners} draft the flyer by 3 March."
+
+    assert tasks(group, line) == ["Anna Piet Draft the flyer 3/3"]
+
+
+@pytest.mark.parametrize(
+    ("line", "task"),
+    [
+        ("Follow-up by Anna: book a room by 3 March.", "Anna Book a room 3/3"),
+        ("Actions\n- NEW Anna: book a room by 3 March", "Anna Book a room 3/3"),
+        ("Next step for Anna: book a room by 3 March.", "Anna Book a room 3/3"),
+        ("The room is to be booked by 3 March (Anna).", "Anna Book the room 3/3"),
+        ("The flyer will be printed by 3 March (Anna).", "Anna Print the flyer 3/3"),
+        ("The flyer must be ready by 3 March (Anna)", "Anna Have the flyer ready 3/3"),
+        (
+            "The letter is ready. Anna sends it to CEBR by 3 March.",
+            "Anna Send it to CEBR (letter) 3/3",
+        ),
+    ],
+)
+def test_task_with_its_owner_elsewhere_is_read_and_is_no_decision(group, line, task):
+    assert tasks(group, line) == [task]
+    assert not group.preview(2, f"We had a long talk.\n\n{line}").draft.overlooked
+
+
+def test_chairing_the_next_meeting_is_no_task(group):
+    assert not tasks(group, "Next meeting 9 March, Piet will chair.")
+    assert tasks(group, "Piet will chair the jury.") == ["Piet Chair the jury"]

@@ -16,6 +16,7 @@ from bot.domain.minutes.notes import loose, prose, signals, statuses, terse, voc
 from bot.domain.minutes.notes.due_dates import day_of, read_due
 from bot.domain.minutes.notes.duplicates import keywords
 from bot.domain.minutes.notes.models import MAX_ITEM_LENGTH, ProposedAction
+from bot.domain.minutes.notes.omitted_verbs import with_omitted_verbs
 from bot.domain.minutes.notes.people import (
     EDGES,
     TAIL,
@@ -35,6 +36,7 @@ CARRIED_MARK = re.compile(
 )
 _NUMBERING = re.compile(
     r"(?:A[IP]? ?|#)?\d[\d./-]{0,8}(?:[:)]|\.| -) (?!\d)|A[IP]?\d[\d.-]* (?![a-z])"
+    r"|NEW (?=[A-ZÀ-Þ][a-z]+:)"
 )
 _CLAUSE_END = re.compile(
     r"(?:;|(?<=[\w)]{2})(?<!\b[DM]r)\.|(?<=\d)\.|(?P<weak>,? and|,))"
@@ -128,7 +130,8 @@ class ActionReader:
 
     def read_all(self, text: str, owners: tuple[str, ...] = ()) -> list[ProposedAction]:
         """Read an item that may hold several actions: "Anna to ask; Piet to answer"."""
-        text = text[:MAX_ITEM_LENGTH]
+        written = text[:MAX_ITEM_LENGTH]
+        text = with_omitted_verbs(written, self.people)
         actions: list[ProposedAction] = []
         start = 0
         for end in islice(_CLAUSE_END.finditer(text), _MAX_CLAUSES):
@@ -148,6 +151,8 @@ class ActionReader:
         last = text[start:]
         if actions and (both := _FOR_BOTH.search(last)):
             last = last[: both.start()] + both[1] + last[both.end() :]
+        # Tasks that share a verb also share a final deadline.
+        if actions and (both or text != written):
             due = self.read(last).due
             actions[-1] = replace(actions[-1], due=actions[-1].due or due)
         return actions + self._read_steps(last, () if start else owners)

@@ -52,7 +52,10 @@ _NO_UNDERTAKING = (
 )
 _IS_STATEMENT = f"is|are|was|were|ha(?:s|ve|d)|{signals.PAST}"
 # The sentence says who carries on with something, which is no new task.
-_REFERS_BACK = r"^\w+ (?:on |with )?(?:it|this|that|them|so|you)(?! week| month)"
+_REFERS_BACK = (
+    r"^(?!(?:send|submit|forward) (?:it|them) to )"
+    r"\w+ (?:on |with )?(?:it|this|that|them|so|you)(?! week| month)"
+)
 _THIRD_PERSON = re.compile(r"(?<=[^aeiou])ies$|(?:(?<=[cs]h)|(?<=ss)|(?<=[ox]))es$|s$")
 _WE = re.compile(
     rf"(?:^|(?:[:,;]| so| and|^And|^So|debate|discussion) )[Ww]e {_ADVERBS}(?=(.+))"

@@ -32,6 +32,7 @@ _OWNER_AFTER_MARKER = re.compile(
     r" ?[(\[]([^()\[\]]{1,80})[)\]] ?:?"
     r"| (?:for |on |pour |voor |für |para )?([^:]{1,60}):"
 )
+_BEFORE_OWNER = re.compile(r"^ (?:by|for) ")
 _ANNOUNCES_DRAFT = r"following (?:draft|proposed) resolution(?=:$)"
 _CLOSING = {"(": ")", "[": "]"}
 
@@ -168,9 +169,10 @@ def _marker(text: str, match: re.Match[str], reader: ActionReader) -> _Marker | 
     starts_clause = bool(match["open"]) or not before[-1:].isalnum()
     stands_out = starts_clause or word.isupper()
     colon = _COLON.match(fold_aligned(rest))
-    name, has_colon, _ = rest.partition(":")
+    label, has_colon, _ = rest.partition(":")
+    name = _BEFORE_OWNER.sub("", label)
     if match["weak"] and not start and has_colon and reader.people.is_person(name):
-        return _Marker(match, end + len(name) + 1, reader.people.names(name))
+        return _Marker(match, end + len(label) + 1, reader.people.names(name))
     if _is_ordinary_word(match, word, colon, starts_clause=starts_clause):
         return None
     if colon:

@@ -37,6 +37,7 @@ _AND_I = re.compile(r"(?<= and )I(?: will|['\u2019]ll)(?= )")
 _ME = re.compile(r"(?<=[a-z] )me(?![\w-])")
 _MYSELF = re.compile(r"(?:^|(?<=, )|(?<= and ))(?:[Mm]e|[Mm]yself)(?=$|, | and )")
 _EMPLOYER = re.compile(r" from (?:the )?[\w-]+(?: [\w-]+){,2}$")
+_WITH_HELPER = re.compile(r"([^()]+?),? \(?(?:(?:together )?with|\+) ([^()]+)\)?")
 _FIELD_END = re.compile(r", (?![A-Z])| [-\u2013(]| by | \d| (?i:asap)")
 _MAX_NAME_WORDS = 5
 
@@ -148,6 +149,9 @@ class NameRecogniser:
             fold_aligned(text)
         ):
             return ()
+        team = _WITH_HELPER.fullmatch(text)
+        if team and self.is_person(team[1]) and self.is_person(team[2]):
+            return (*self.names(team[1]), *self.names(team[2]))
         parts = name_words(text)
         is_stacked = is_certain and self._first_names.issuperset(parts)
         if is_stacked and " ".join(parts) not in self._names:  # lines of a PDF's cell

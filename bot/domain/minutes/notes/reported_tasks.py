@@ -16,9 +16,10 @@ _AGREED = (
     rf"(?:(?:will|would|should) |(?=(?!clusters|members)[a-z]+s )){_TASK}"
 )
 _PASSIVE = (
-    r"[Tt]he (?P<object>\w+(?: \w+){,3}?) will be (?P<verb>[a-z]+) by "
-    r"(?P<owner>[A-ZÀ-Þ]\w+(?: (?:and )?[A-ZÀ-Þ]\w+)?)(?P<rest>.*)"
+    r"[Tt]he (?P<object>\w+(?: \w+){,3}?) (?:will|must|(?:is|are|has|have) to) be "
+    r"(?P<verb>[a-z]+)"
 )
+_NAMES = r"(?P<owner>[A-ZÀ-Þ]\w+(?: (?:and )?[A-ZÀ-Þ]\w+)?)"
 _WORDINGS = tuple(
     re.compile(rf"(?:^|(?<=: )){wording}")
     for wording in (
@@ -27,7 +28,8 @@ _WORDINGS = tuple(
         rf"{_OWNER} (?:{vocabulary.SAID}|promised) that s?he (?:will|would) {_TASK}",
         rf"{_OWNER} (?:accepted|committed|kindly \w+ed|plans) to {_TASK}",
         _AGREED,
-        _PASSIVE,
+        rf"{_PASSIVE} by {_NAMES}(?P<rest>.*)",
+        rf"{_PASSIVE}(?P<rest>[^()]*) \({_NAMES}\)\.?$",
     )
 )
 _INSIDERS = ("i", "we", "the chair")
@@ -47,18 +49,25 @@ def reported_task(sentence: str, people: NameRecogniser) -> str:
     """Reword such a sentence as "Anna will book the room"; else return ""."""
     matches = (wording.search(sentence) for wording in _WORDINGS)
     match = next(filter(None, matches), None)
-    verb = _base_form(match["verb"]) if match else ""
-    if match is None or not verb or _is_from_outside(match, people):
+    instruction = _instruction(match) if match else ""
+    if match is None or not instruction or _is_from_outside(match, people):
         return ""
-    if passive_subject := match.groupdict().get("object"):
-        verb += f" the {passive_subject}"
-    task = verb + match["rest"]
+    task = instruction + match["rest"]
     owner = match["owner"]
     if mentions(_NO_TASK, task):
         return ""
     if means_everyone(owner) or owner.lower() in _ALL:
         return f"All will {task}"
     return f"{owner} will {task}" if people.are_members(owner) else ""
+
+
+def _instruction(match: re.Match[str]) -> str:
+    """Return a task's verb if it is a known one, and any subject of the passive."""
+    verb = _base_form(match["verb"])
+    subject = match.groupdict().get("object")
+    if subject and match["verb"] == "ready":
+        return f"have the {subject} ready"
+    return f"{verb} the {subject}" if verb and subject else verb
 
 
 def _is_from_outside(match: re.Match[str], people: NameRecogniser) -> bool:

@@ -366,8 +366,8 @@ NOT_A_TASK = _any("""(?:probably |also |unfortunately )?(?:be(?! responsible| in
     (?:take|go on|have) (?:a |some |annual |parental )?(?:leave|holidays?|vacation),
     change (?:jobs?|employers?), start (?:a|his|her) new job, step down, become(?! the),
     (?:go on|return from) (?:[a-z]+ )?leave, continue (?:working|to work) on,
-    leave (?:the|us|her|his), im urlaub, abwesend, op vakantie, afwezig, en
-    (?:conges?|vacances), absente?, de vacaciones""")
+    leave (?:the|us|her|his), chair(?=[.]?$), im urlaub, abwesend, op vakantie, afwezig,
+    en (?:conges?|vacances), absente?, de vacaciones""")
 
 NAME_PARTICLES = PARTICLES
 ARTICLES = _set("the le la les die der de het el")

@@ -8,6 +8,7 @@ from datetime import date
 
 from bot.domain.actions import ActionStatus
 from bot.domain.actions.models import FINISHED
+from bot.domain.group.owners import OwnerIndex
 from bot.domain.meetings import Meeting
 from bot.domain.minutes import outcomes, questions, reported_items
 from bot.domain.minutes.candidates import Candidate, candidates_of
@@ -47,7 +48,10 @@ def with_reports(
     history = statements.load_history(work, meeting, draft.held_on, actions=numbers)
     earlier = [*_earlier_actions(history, meeting)]
     still_open = [_closing_item(each) for each in earlier if each.is_open]
-    key_of = note_items.member_keys(work, owners.index_of(work, names))
+    index = owners.index_of(work, names)
+    key_of = note_items.member_keys(work, index)
+    if not draft.is_template:
+        draft = reported_items.with_status_entries(draft, still_open)
     if citing:
         found = _reports(draft, [*map(_closing_item, earlier)], history, key_of)
         draft = reported_items.without_citations(draft, found)
@@ -59,11 +63,8 @@ def with_reports(
     text = "" if draft.is_template else draft.searched_text
     if not (actions and text):
         return replace(draft, to_review=_checklist(actions, [], draft, ""))
-    reports = [
-        part
-        for report in _reports(draft, actions, history, key_of)
-        for part in split_by_cluster(report, history, key_of)
-    ]
+    whole = _reports(draft, actions, history, key_of)
+    reports = _by_cluster(work, whole, history, index)
     follow_ups = (reported_items.as_follow_up(item, reports) for item in draft.items)
     draft = replace(draft, items=tuple(follow_ups))
     closing = [
@@ -103,7 +104,9 @@ def with_new_reports(
         for candidate in candidates_of(history)
         if candidate.starts_at < history.blank.at
     ]
-    key_of = note_items.member_keys(work, owners.index_of(work, names))
+    index = owners.index_of(work, names)
+    key_of = note_items.member_keys(work, index)
+    draft = reported_items.with_status_entries(draft, earlier)
     reports = _reports(draft, earlier, history, key_of)
     fresh = [r for r in reports if is_new_text(r.cited_as + r.text, draft.changes)]
     old = [report for report in reports if report not in fresh]
@@ -112,8 +115,7 @@ def with_new_reports(
     unstated = {*numbers} - reported_items.stated_numbers(draft)
     new = [
         part
-        for report in fresh
-        for part in split_by_cluster(report, history, key_of)
+        for part in _by_cluster(work, fresh, history, index)
         if unstated.issuperset(part.action.numbers)
     ]
     changes = (
@@ -220,6 +222,15 @@ def _reports(
     if is_ours:
         actions = [narrow_to_cited(action, text, history) for action in actions]
     return [*find_reports(text, actions, draft.items, key_of, reads_numbers=is_ours)]
+
+
+def _by_cluster(
+    work: UserUnitOfWork, reports: Sequence[Report], history: History, index: OwnerIndex
+) -> list[Report]:
+    key_of = note_items.member_keys(work, index, accepts_partial=True)
+    return [
+        part for each in reports for part in split_by_cluster(each, history, key_of)
+    ]
 
 
 def _checklist(

@@ -162,15 +162,20 @@ def with_comment_hints(
     return replace(draft, items=tuple(items))
 
 
-def member_keys(work: UnitOfWork, index: OwnerIndex) -> Callable[[str], str]:
-    """Return a function for the key of the member that a word names, if any."""
+def member_keys(
+    work: UnitOfWork, index: OwnerIndex, *, accepts_partial: bool = False
+) -> Callable[[str], str]:
+    """Return a function for the key of the member that a word names, if any.
+
+    If it ``accepts_partial`` names, "Porto" may stand for "Porto Health Cluster".
+    """
 
     @cache
     def key_of(word: str) -> str:
         if word in {"I", "me", "my", "My"} and isinstance(work, UserUnitOfWork):
             return work.directory().people.get(work.caller.person.id, "")
         match = index.resolve(word)
-        if match.owner is None or match.is_partial:
+        if match.owner is None or (match.is_partial and not accepts_partial):
             return ""
         return owners.key_of(match.owner, work.directory())
 

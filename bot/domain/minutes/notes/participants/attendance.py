@@ -66,6 +66,10 @@ _EARLIER_CLAUSE = re.compile(rf"^.*(?:{_VERB})(?![^()]*\)).*?{_NEXT_CLAUSE}")
 _NAMES_THEN_ABSENT = rf"(?:.+; |.+ (?:noted|said) that )?(.+?) {_WERE_ABSENT}\.?"
 _WHEN = r"(?: today| yesterday| on [\w ]{3,20})?"
 _AFTER_MEETING = rf".{{0,80}} (?:meeting|call){_WHEN} \("
+_AFTER_TITLE = (
+    rf"(?:sig )?(?:meeting|call|notes)(?: of| on)? (?:{signals.DAY})(?: \d{{4}})?"
+    r"(?: [-\u2013]|,? with) "
+)
 _AFTER_THANKS = rf".{{0,20}}thank.{{0,20}} for (?:joining|coming|attending){_WHEN} \("
 _SMALL_GROUP = r".{0,120}(?:(?:,|was|were) (?:only|just) |(?:group|round) today \()"
 _SENTENCES = (
@@ -87,6 +91,7 @@ _SENTENCES = (
     (NotesSection.PRESENT, rf"{_SMALL_GROUP}(.+,.+ and me|me, .+)\)?\.?"),
     (NotesSection.PRESENT, r".{0,120}? with (.+) (?:present|in attendance)\.?"),
     (NotesSection.PRESENT, rf"{_AFTER_MEETING}((?:[^,;()]+, ){{2,}}[^;()]+).*"),
+    (NotesSection.PRESENT, rf"{_AFTER_TITLE}((?:[^,;()]+, ){{2,}}[^;()]+)"),
     (NotesSection.PRESENT, rf"{_AFTER_THANKS}([^,;()]+, [^;()]+)\).*"),
     (NotesSection.ABSENT, rf"{_AFTER_MEETING}[^;()]+; ([^;()]+?) {_WERE_ABSENT}\).*"),
     (NotesSection.PRESENT, r"(.+?),? (?:(?:was )?in|took) the chair\.?"),

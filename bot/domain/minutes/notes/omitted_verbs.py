@@ -1,0 +1,33 @@
+"""Restore the verb that is left out in "Anna will check the dates, Piet the budget"."""
+
+import re
+
+from bot.domain.minutes.notes.people import NameRecogniser, starts_with_verb
+from bot.domain.minutes.notes.vocabulary import mentions
+
+_OBJECT = (
+    r"(?=(?:the|an?) (?!(?:next |same |following )?(?:day|week|month)\b)"
+    r"|(?:chapter|section|part) \d)"
+)
+_FIRST_TASK = re.compile(rf" (?:will|to) (?P<verb>[a-z]+) {_OBJECT}")
+_NEXT_OWNER = re.compile(
+    rf"(?P<joint>,? and|[,;]) (?P<owner>[A-ZÀ-Þ]\w+(?: [A-ZÀ-Þ]\w+)?) {_OBJECT}"
+)
+# After these, "and Piet the budget" may name a second recipient.
+_TAKES_RECIPIENT = "send|give|show|tell|e?mail|offer|ask"
+
+
+def with_omitted_verbs(text: str, people: NameRecogniser) -> str:
+    """Repeat the first task's verb after each other member who has only an object."""
+    first = _FIRST_TASK.search(text)
+    if first is None or not starts_with_verb(first["verb"]):
+        return text
+    verb = first["verb"]
+
+    def completed(match: re.Match[str]) -> str:
+        is_recipient = match["joint"] == " and" and mentions(_TAKES_RECIPIENT, verb)
+        if is_recipient or not people.are_members(match["owner"]):
+            return match[0]
+        return f"; {match['owner']} will {verb} "
+
+    return text[: first.end()] + _NEXT_OWNER.sub(completed, text[first.end() :])

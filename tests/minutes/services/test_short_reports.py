@@ -1,0 +1,194 @@
+"""A report may name an action by its object alone: "Venue: OK"."""
+
+from datetime import date
+
+import pytest
+
+from support.meetings.monthly_minutes import after_first_minutes, table
+
+pytestmark = pytest.mark.extended
+
+ROWS = (
+    "1 | Book the venue for the June workshop | Piet | 1 February 2027 | Open",
+    "2 | Send the survey to the members | Anna | 1 February 2027 | Open",
+    "3 | Contact the ministry about funding | Piet | 1 February 2027 | Open",
+    "4 | Find two speakers | Anna | 1 February 2027 | Open",
+)
+OPENING = "Present: Anna, Piet\n\n- We had a long talk.\n- "
+
+
+@pytest.fixture
+def group(database):
+    return after_first_minutes(database, table(*ROWS))
+
+
+def readings(group, line):
+    """Return how the preview offers to close each action."""
+    draft = group.preview(2, OPENING + line).draft
+    return {
+        item.numbers[0]: "ticked" if item.selected else "suggested"
+        for item in (*draft.items, *draft.to_review)
+        if item.numbers and item.is_done and (item.selected or item.is_untouched)
+    }
+
+
+@pytest.mark.parametrize(
+    ("line", "number"),
+    [
+        ("Venue ✔", 1),
+        ("Venue: ✅", 1),
+        ("Survey :white_check_mark:", 2),
+        ("We have a venue.", 1),
+        ("We now have a venue for the June workshop: Hotel Example.", 1),
+        ("Piet booked a venue.", 1),
+        ("The survey was launched last week.", 2),
+        ("Piet was in touch with the ministry.", 3),
+        ("Piet has been in touch with the ministry, they are positive.", 3),
+    ],
+)
+def test_plain_result_is_ticked(group, line, number):
+    assert readings(group, line) == {number: "ticked"}
+
+
+def test_other_outcome_of_the_object_is_suggested(group):
+    assert readings(group, "Venue: OK") == {1: "suggested"}
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "We have a venue in mind.",
+        "We have a problem with the venue for the June workshop.",
+        "We have a speaker.",
+        "Piet is in touch with the ministry.",
+        "The ministry announced a new call.",
+        "The survey was discussed.",
+        "Survey not sent yet ✔",
+        "Lunch ✔",
+    ],
+)
+def test_other_news_of_the_object_closes_nothing(group, line):
+    assert not readings(group, line)
+
+
+@pytest.mark.parametrize("promise", ["sent by", "ready by", "sent out before"])
+def test_promise_in_the_passive_is_a_new_date_and_no_decision(group, promise):
+    view = group.preview(2, f"{OPENING}The survey will be {promise} 3 March.")
+
+    assert not view.draft.overlooked
+    group.confirm(view)
+    assert group.actions()[1].due_on == date(2027, 3, 3)
+    assert not group.decisions()
+
+
+def test_plan_for_the_object_is_still_suggested_as_a_decision(group):
+    draft = group.preview(2, f"{OPENING}The survey will be anonymous.").draft
+
+    assert [item.is_decision for item in draft.overlooked.values()] == [True]
+
+
+@pytest.mark.parametrize("heading", ["Actions", "Action points:", "To do's:"])
+@pytest.mark.parametrize(
+    ("entry", "statuses"),
+    [
+        ("Venue: no news", ["open"] * 4),
+        ("Venue (Piet): still looking", ["open"] * 4),
+        ("Funding: the answer takes a month", ["open"] * 4),
+        ("Speakers: one has agreed, the other is still to come", ["open"] * 4),
+        ("Speakers - half way", ["open"] * 4),
+        ("Venue ✔", ["done", "open", "open", "open"]),
+        ("Venue - done", ["done", "open", "open", "open"]),
+        ("Survey - dropped", ["open", "cancelled", "open", "open"]),
+    ],
+)
+def test_status_under_a_plain_heading_is_no_new_action(group, heading, entry, statuses):
+    notes = f"Present: Anna, Piet\n\n{heading}\n- {entry}"
+
+    for text in (notes, f"{notes}\n\nIt rained a lot."):
+        view = group.preview(2, text)
+        assert not any(item.is_asked for item in view.draft.items)
+        assert all(item.numbers for item in view.draft.items)
+        assert not view.draft.overlooked
+        group.confirm(view)
+
+        assert group.statuses() == statuses
+
+
+@pytest.mark.parametrize(
+    "entry",
+    [
+        "Venue: send the contract to legal (Anna)",
+        "Venue: Anna to send the contract to legal",
+        "Venue: Anna, 3 March",
+        "Venue: contract for legal, by 3 March (Anna)",
+        "Flyer: no news",
+    ],
+)
+def test_other_entry_under_that_heading_is_still_offered_as_new(group, entry):
+    draft = group.preview(2, f"Present: Anna, Piet\n\nActions\n- {entry}").draft
+
+    assert [item.selected for item in draft.items] == [True]
+
+
+def test_organisation_that_an_action_names_may_own_a_new_one(database):
+    row = "1 | Ask Cetra for a room | Piet | 1 February 2027 | Open"
+    group = after_first_minutes(database, table(row))
+
+    (item,) = group.preview(2, "Present: Anna\n\nActions\n- Cetra: logo").draft.items
+
+    assert (item.written, item.selected) == ("Cetra", True)
+
+
+def test_subject_that_is_also_a_verb_names_its_action(database):
+    row = "1 | Draft the outline | Piet | 1 February 2027 | Open"
+    group = after_first_minutes(database, table(row))
+
+    view = group.preview(2, "Present: Anna\n\nActions\n- Outline ✔")
+
+    assert not view.draft.items
+    group.confirm(view)
+    assert group.statuses() == ["done"]
+
+
+@pytest.mark.parametrize("heading", ["Tasks:", "Actions from last time:"])
+def test_member_may_list_several_statuses_in_a_line(group, heading):
+    notes = (
+        f"Present: Anna, Piet\n\n{heading}\n"
+        "Piet: venue done, ministry not yet\n"
+        "Anna: survey sent; speakers by 1 March"
+    )
+
+    for text in (notes, f"{notes}\n\nIt rained a lot."):
+        view = group.preview(2, text)
+        assert not view.draft.overlooked
+        group.confirm(view)
+
+        assert group.statuses() == ["done", "done", "open", "open"]
+        assert group.actions()[3].due_on == date(2027, 3, 1)
+
+
+def test_line_with_a_status_and_new_work_is_still_offered(group):
+    notes = "Present: Anna\n\nTasks:\nPiet: venue done, flyer by 1 March"
+
+    assert any("flyer" in item.text for item in group.preview(2, notes).draft.items)
+
+
+@pytest.mark.parametrize("heading", ["Actions", "Open actions"])
+@pytest.mark.parametrize("entry", ["Survey: on hold", "Survey (Anna) – sent yesterday"])
+def test_entry_is_quoted_as_it_was_written(group, heading, entry):
+    draft = group.preview(2, f"Present: Anna\n\n{heading}\n- {entry}").draft
+
+    assert entry in [item.report for item in draft.to_review]
+
+
+@pytest.mark.parametrize(
+    ("subject", "suggested"), [("Lisbon", [("pt",)]), ("Health", []), ("Madrid", [])]
+)
+def test_cluster_may_be_named_by_a_part_of_its_name(database, subject, suggested):
+    row = "1 | Share one good practice | All | 1 February 2027 | Open"
+    group = after_first_minutes(database, table(row))
+    report = f"Good practices: {subject} has shared one. Others still to come."
+
+    draft = group.preview(2, OPENING + report).draft
+
+    assert [item.outcome.owners for item in draft.overlooked.values()] == suggested
