@@ -46,7 +46,8 @@ def is_report(item: NotesItem) -> bool:
     if not item.is_review:
         is_fact = item.is_done or mentions(rf"(?<= ){_FINITE_VERB}", item.text)
         return is_fact and not (is_instruction or gives_work(item.text))
-    if item.choices and (item.is_done or item.is_open):
+    has_status = item.is_done or item.is_open or item.has_free_status
+    if has_status and (item.choices or " " not in item.text):
         return True
     if is_instruction:
         is_task = bool(item.owners) or not re.search(r": | [-\u2013] ", item.text)
@@ -58,7 +59,8 @@ def is_report(item: NotesItem) -> bool:
 def is_status_of(item: NotesItem, task: str) -> bool:
     """Whether an item is only some of a task's words, and then how that stands."""
     if item.is_decision or item.row is not None:
-        return False
+        is_short_row = item.has_free_status and not (item.numbers or item.due)
+        return is_short_row and is_subject_of(item.text, task)
     subject, remark = _subject_and_remark(item)
     is_assigned = item.owners and (item.due or gives_work(remark))
     is_task = is_assigned or starts_with_verb(remark)

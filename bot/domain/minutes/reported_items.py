@@ -42,7 +42,7 @@ def with_status_entries(draft: NotesDraft, actions: Sequence[NotesItem]) -> Note
 
 
 def _as_review(item: NotesItem) -> NotesItem:
-    if item.numbers:
+    if item.numbers or item.has_free_status:
         return replace(item, is_review=True)
     return replace(_unticked(item), is_review=True, choices=item.choices)
 

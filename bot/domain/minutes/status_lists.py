@@ -27,6 +27,12 @@ _TERSE_STATUS = re.compile(
     rf"(?i)(\w+(?: \w+){{0,2}}?) (?:{signals.PAST}|{_CLOSED}|ok|ready|not yet|late"
     rf"|in progress|ongoing|(?:still )?open|(?:by|until) (?:{signals.DAY}))"
 )
+_NEXT_SUBJECT = re.compile(r"(?:,? and|[,;]) (?![^()]*\))")
+_SHARED_STATUS = re.compile(
+    rf"(?i)(?:[\w ]{{1,30}}: )?(?P<subjects>[^:]{{1,200}}?) (?:are )?(?:both |all )?"
+    rf"(?P<status>{_CLOSED})"
+    r"(?:[,.;] the rest (?:is|are) (?:still )?(?:open|ongoing))?\.?"
+)
 _ROW_NUMBER = re.compile(r"(?:A-)?[\d.]+")
 _NOUN = re.compile(r"(?i)\b(?:the|an?|our) (\w+)")
 _MAX_POINTS = 20
@@ -53,7 +59,10 @@ def report_lines(
         elif line.text.endswith(" ✓"):
             yield _with_status(line.text.rstrip(f"✓{EDGES}"), "done")
         elif status:
-            yield _with_status(line.text, status)
+            subjects = _subjects(line.text, titles) or [line.text]
+            yield from (_with_status(each, status) for each in subjects)
+        elif shared := _shared_status(line.text, titles):
+            yield from shared
         else:
             yield from _own_entries(line.text, titles, key_of) or _entries(line.text)
 
@@ -166,14 +175,32 @@ def _with_status(entry: str, status: str) -> str:
     return " ".join([f"{subject.rstrip('.')}: {status}.", *rest]).removesuffix(".")
 
 
+def _subjects(text: str, titles: Sequence[str]) -> list[str]:
+    """Split "survey (Anna), flyer and room", if each names one of these actions."""
+    entries = _NEXT_SUBJECT.split(text.removesuffix("."))
+    names = (entry.partition(" (")[0] for entry in entries)
+    is_list = all(_names_any(name, titles) for name in names)
+    return entries if is_list else []
+
+
+def _names_any(phrase: str, titles: Sequence[str]) -> bool:
+    return any(is_subject_of(phrase, title) for title in titles)
+
+
+def _shared_status(line: str, titles: Sequence[str]) -> list[str]:
+    """Return a report for each subject of "Survey and flyer are done"."""
+    match = _SHARED_STATUS.fullmatch(line)
+    subjects = _subjects(match["subjects"], titles) if match else []
+    if match is None or not subjects[1:]:
+        return []
+    return [_with_status(each, match["status"]) for each in subjects]
+
+
 def terse_statuses(text: str, titles: Sequence[str]) -> list[str]:
     """Split "survey done, flyer not yet", if it is only about these open actions."""
     entries = _NEXT_ENTRY.split(text.removesuffix("."))
     matches = map(_TERSE_STATUS.fullmatch, entries)
-    is_list = all(
-        match and any(is_subject_of(match[1], title) for title in titles)
-        for match in matches
-    )
+    is_list = all(match and _names_any(match[1], titles) for match in matches)
     return entries if is_list else []
 
 

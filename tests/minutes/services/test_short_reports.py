@@ -51,6 +51,7 @@ def test_plain_result_is_ticked(group, line, number):
 
 
 def test_other_outcome_of_the_object_is_suggested(group):
+    assert readings(group, "venue - ok") == {1: "suggested"}
     assert readings(group, "Venue: OK") == {1: "suggested"}
 
 
@@ -139,17 +140,6 @@ def test_organisation_that_an_action_names_may_own_a_new_one(database):
     assert (item.written, item.selected) == ("Cetra", True)
 
 
-def test_subject_that_is_also_a_verb_names_its_action(database):
-    row = "1 | Draft the outline | Piet | 1 February 2027 | Open"
-    group = after_first_minutes(database, table(row))
-
-    view = group.preview(2, "Present: Anna\n\nActions\n- Outline ✔")
-
-    assert not view.draft.items
-    group.confirm(view)
-    assert group.statuses() == ["done"]
-
-
 @pytest.mark.parametrize("heading", ["Tasks:", "Actions from last time:"])
 def test_member_may_list_several_statuses_in_a_line(group, heading):
     notes = (
@@ -192,3 +182,49 @@ def test_cluster_may_be_named_by_a_part_of_its_name(database, subject, suggested
     draft = group.preview(2, OPENING + report).draft
 
     assert [item.outcome.owners for item in draft.overlooked.values()] == suggested
+
+
+# Each of these subjects begins with a word that is also a verb.
+VERB_LIKE_ROWS = (
+    "1 | Draft the outline of the paper | Piet | 1 February 2027 | Open",
+    "2 | Update the contact list | Anna | 1 February 2027 | Open",
+    "3 | Prepare the survey questions | Anna | 1 February 2027 | Open",
+)
+
+
+@pytest.mark.parametrize(
+    "review",
+    [
+        "Actions\n- Outline ✔\n- Contact list: updated",
+        "Actions\n1. Piet - outline - done\n2. Anna - contact list - done",
+        "Action review: outline and contact list are done, the rest is ongoing.",
+        "Done since last time:\nOutline, contact list\n\nStill open:\nSurvey",
+        (
+            "Action list\n| Action | Who | Status |\n| Outline | Piet | sent 3 Feb |\n"
+            "| Contact list | Anna | updated |\n| Survey | Anna | waiting |"
+        ),
+    ],
+)
+def test_short_names_close_their_actions_without_a_question(database, review):
+    group = after_first_minutes(database, table(*VERB_LIKE_ROWS))
+
+    view = group.preview(2, f"Present: Anna\n\n{review}")
+
+    assert all(item.numbers and not item.is_asked for item in view.draft.items)
+    group.confirm(view)
+    assert group.statuses() == ["done", "done", "open"]
+
+
+@pytest.mark.parametrize(
+    "line", ["Venue and survey are half done.", "Venue and survey are not done."]
+)
+def test_list_with_another_status_ticks_nothing(group, line):
+    assert "ticked" not in readings(group, line).values()
+
+
+def test_action_that_its_owner_no_longer_needs_to_do_is_suggested_as_dropped(group):
+    draft = group.preview(2, f"{OPENING}Piet no longer needs to book a venue.").draft
+
+    assert [(i.numbers, i.status) for i in draft.overlooked.values()] == [
+        ((1,), "cancelled")
+    ]

@@ -29,7 +29,8 @@ NO_WORK = any_of(rf"""am, is, are, was, were, be, ha(?:s|ve|d), do(?:es)? not, \
     asks? (?:if|whether|who|what|why|how|when|where),
     (?:open|close|begin|start|end|finish)s? (?:with|at|the meeting|the call)""")
 CALLED_OFF = any_of(rf"""{vocabulary.CANCELLED}, scrapp?(?:ed)?, shelved, called off,
-    stopped(?! \w), stopped for good, binn(?:ed|ing), killed,
+    stopped(?! \w), stopped for good, no longer (?:needs?|ha(?:s|ve)) to,
+    binn(?:ed|ing), killed,
     (?<!not )(?<!t )forget (?:about )?(?:it|the), no longer going,
     we (?:will not|won.t|do not|don.t) (?:do|buy),
     not (?:\w+ ){{0,2}}pursu\w+,
