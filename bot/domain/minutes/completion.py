@@ -56,7 +56,7 @@ _OUTCOME = any_of(rf"""{signals.PAST}, {vocabulary.DONE}, ready, live, online, o
 # These finish some kinds of task, and say nothing about any other.
 _POSSIBLE_RESULT = r"we (?:now )?have an? \w+(?= for |:|\W*$)|(?:was|been) in touch"
 _UNFINISHED = any_of(rf"""{signals.CHANGE}, (?<!the ){vocabulary.OPEN}(?<!new),
-    rest, out of time, \d\d? ?% (?:ready|{FINISHED}),
+    rest, out of time, on hold, \d\d? ?% (?:ready|{FINISHED}),
     (?:is|are|still|just|only) missing, missing (?:is|are),
     remain\w*, waiting, half\w*, partly, working on, no (?:time|progress), not yet,
     will (?:\w+ ){{1,2}}(?:it|them), still (?:to|needs?),

@@ -2,6 +2,7 @@
 
 import re
 
+from bot.domain.minutes.completion import states_progress
 from bot.domain.minutes.drafts import NotesItem
 from bot.domain.minutes.notes import signals
 from bot.domain.minutes.notes.people import starts_with_verb
@@ -23,6 +24,7 @@ _CONTINUATION = re.compile(
     r"|Get (?=until |till |\w+ more (?:week|month)|another (?:week|month))"
 )
 _LABELLED_ENTRY = re.compile(r"(\w+(?: \w+){0,2})(?: \([^()]+\))?(?::| [-\u2013]) (.+)")
+_NEXT_PART = re.compile(r"[,;.] | [-\u2013] ")
 _BARE_VERB = re.compile(r"(\w+)(?: it| them)?(?: \([^()]+\))?")
 
 
@@ -46,8 +48,7 @@ def is_report(item: NotesItem) -> bool:
     if not item.is_review:
         is_fact = item.is_done or mentions(rf"(?<= ){_FINITE_VERB}", item.text)
         return is_fact and not (is_instruction or gives_work(item.text))
-    has_status = item.is_done or item.is_open or item.has_free_status
-    if has_status and (item.choices or " " not in item.text):
+    if item.choices and (item.is_done or item.is_open or item.has_free_status):
         return True
     if is_instruction:
         is_task = bool(item.owners) or not re.search(r": | [-\u2013] ", item.text)
@@ -56,15 +57,32 @@ def is_report(item: NotesItem) -> bool:
     return not is_task and (item.is_done or item.is_open or not item.selected)
 
 
-def is_status_of(item: NotesItem, task: str) -> bool:
-    """Whether an item is only some of a task's words, and then how that stands."""
-    if item.is_decision or item.row is not None:
-        is_short_row = item.has_free_status and not (item.numbers or item.due)
-        return is_short_row and is_subject_of(item.text, task)
+def is_status_of(item: NotesItem, action: NotesItem) -> bool:
+    """Whether an item is only some of an action's words, and then how that stands."""
+    task = action.outcome.text
+    is_other_owner = item.owners and set(item.owners).isdisjoint(action.outcome.owners)
+    if item.is_decision or item.due or (item.is_done and is_other_owner):
+        return False
+    if item.row is not None:
+        is_unlinked = item.has_free_status and not item.numbers
+        return is_unlinked and is_subject_of(item.text, task)
     subject, remark = _subject_and_remark(item)
-    is_assigned = item.owners and (item.due or gives_work(remark))
-    is_task = is_assigned or starts_with_verb(remark)
-    return is_subject_of(subject, task) and not is_task
+    if not is_subject_of(subject, task) or _may_set_task(item, remark):
+        return False
+    return item.is_done or states_progress(f"{subject}: {remark}") or _is_clause(remark)
+
+
+def _may_set_task(item: NotesItem, remark: str) -> bool:
+    """Whether a remark has an instruction, or goes on to work for an owner."""
+    has_more = gives_work(remark) or ": " in remark
+    has_instruction = any(map(starts_with_verb, _NEXT_PART.split(remark)))
+    return has_instruction or (bool(item.owners) and has_more)
+
+
+def _is_clause(remark: str) -> bool:
+    """Whether a remark has a subject and then a verb, as in "the bank pays half"."""
+    verbs = (word for word in remark.split()[1:3] if word.endswith("s"))
+    return any(starts_with_verb(verb.removesuffix("s")) for verb in verbs)
 
 
 def _subject_and_remark(item: NotesItem) -> tuple[str, str]:

@@ -34,17 +34,23 @@ def with_status_entries(draft: NotesDraft, actions: Sequence[NotesItem]) -> Note
     """Read "Flyer: no news" as a review of the flyer's action, under any heading."""
     tasks = [action.outcome.text for action in actions]
     items = (
-        _as_review(item) if any(is_status_of(item, task) for task in tasks) else item
+        _as_review(item, actions)
         for item in draft.items
         if item.is_decision or item.numbers or not terse_statuses(item.text, tasks)
     )
     return replace(draft, items=tuple(items))
 
 
-def _as_review(item: NotesItem) -> NotesItem:
+def _as_review(item: NotesItem, actions: Sequence[NotesItem]) -> NotesItem:
+    action = next((each for each in actions if is_status_of(item, each)), None)
+    if action is None:
+        return item
     if item.numbers or item.has_free_status:
         return replace(item, is_review=True)
-    return replace(_unticked(item), is_review=True, choices=item.choices)
+    choices = item.choices
+    if item.is_done and not choices:  # it is asked about unless a report explains it
+        choices = {action.numbers[0]: action.outcome}
+    return replace(_unticked(item), is_review=True, choices=choices)
 
 
 def may_only_cite(item: NotesItem) -> bool:

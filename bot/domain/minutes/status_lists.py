@@ -56,7 +56,7 @@ def report_lines(
             status = ""
         if line.cells:
             yield from _row_report(line.cells)
-        elif line.text.endswith(" ✓"):
+        elif _is_ticked(line, titles):
             yield _with_status(line.text.rstrip(f"✓{EDGES}"), "done")
         elif status:
             subjects = _subjects(line.text, titles) or [line.text]
@@ -140,6 +140,12 @@ def _remark(
 
 def _as_point(line: NotesLine) -> str:
     return line.text[0].upper() + line.text[1:].rstrip(".")
+
+
+def _is_ticked(line: NotesLine, titles: Sequence[str]) -> bool:
+    """Whether a line ends in a tick, or is an action's short name after one."""
+    is_name = bool(line.checked) and _names_any(line.text, titles)
+    return is_name or line.text.endswith(" ✓")
 
 
 def _is_status(text: str) -> bool:

@@ -122,6 +122,9 @@ def test_status_under_a_plain_heading_is_no_new_action(group, heading, entry, st
         "Venue: Anna to send the contract to legal",
         "Venue: Anna, 3 March",
         "Venue: contract for legal, by 3 March (Anna)",
+        "Venue - Piet - pay the deposit",
+        "Venue: 500 EUR for catering",
+        "Workshop: first programme in April",
         "Flyer: no news",
     ],
 )
@@ -129,6 +132,21 @@ def test_other_entry_under_that_heading_is_still_offered_as_new(group, entry):
     draft = group.preview(2, f"Present: Anna, Piet\n\nActions\n- {entry}").draft
 
     assert [item.selected for item in draft.items] == [True]
+
+
+def test_next_step_after_a_status_is_still_offered(group):
+    notes = "Present: Anna\n\nActions\n- Venue: booked! Next: catering (Anna)"
+
+    assert any("catering" in item.text for item in group.preview(2, notes).draft.items)
+
+
+def test_result_and_the_next_task_may_share_an_entry(group):
+    entry = "Survey: Anna sent it. Everyone to reply by 26 February."
+
+    group.save(2, f"Present: Anna\n\nActions\n- {entry}")
+
+    assert group.statuses()[1] == "done"
+    assert group.actions()[-1].title == "Reply (Survey)"
 
 
 def test_organisation_that_an_action_names_may_own_a_new_one(database):
@@ -196,6 +214,7 @@ VERB_LIKE_ROWS = (
     "review",
     [
         "Actions\n- Outline ✔\n- Contact list: updated",
+        "Actions\n- [x] Outline\n- [x] Contact list",
         "Actions\n1. Piet - outline - done\n2. Anna - contact list - done",
         "Action review: outline and contact list are done, the rest is ongoing.",
         "Done since last time:\nOutline, contact list\n\nStill open:\nSurvey",

@@ -290,6 +290,7 @@ def test_member_who_works_with_the_owner_is_an_owner_too(group, owners):
     [
         ("Follow-up by Anna: book a room by 3 March.", "Anna Book a room 3/3"),
         ("Actions\n- NEW Anna: book a room by 3 March", "Anna Book a room 3/3"),
+        ("Actions\nFair - Anna - book a room - 3 March", "Anna Fair: book a room 3/3"),
         ("Next step for Anna: book a room by 3 March.", "Anna Book a room 3/3"),
         ("The room is to be booked by 3 March (Anna).", "Anna Book the room 3/3"),
         ("The flyer will be printed by 3 March (Anna).", "Anna Print the flyer 3/3"),

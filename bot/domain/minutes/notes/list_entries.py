@@ -30,10 +30,11 @@ _BEFORE_DEADLINE = f"{vocabulary.DUE}|by|before|until|for"
 def entries_of(
     line: NotesLine, section: NotesSection, people: NameRecogniser
 ) -> list[NotesLine]:
-    """Split a review's paragraph after finished work, if more work follows."""
-    is_review = section is NotesSection.REVIEW
-    sentences = prose.split_statements(line.text) if is_review else []
-    if sum(map(is_reported_done, sentences)) > 1:
+    """Split an entry on actions after finished work, if more work follows."""
+    if section not in {NotesSection.REVIEW, NotesSection.ACTIONS}:
+        return [line]
+    sentences = prose.split_statements(line.text)
+    if section is NotesSection.REVIEW and sum(map(is_reported_done, sentences)) > 1:
         return [replace(line, text=sentence) for sentence in sentences]
     for at, (last, following) in enumerate(pairwise(sentences), start=1):
         if signals.states_result(last) and prose.find_assignment(following, people):

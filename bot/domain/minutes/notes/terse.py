@@ -1,12 +1,12 @@
 """Read an entry that is only a subject, an owner and a date, in any order."""
 
 import re
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from datetime import date
 
 from bot.domain.minutes.notes.models import ProposedAction
-from bot.domain.minutes.notes.people import NameRecogniser
+from bot.domain.minutes.notes.people import NameRecogniser, starts_with_verb
 from bot.domain.minutes.notes.vocabulary import TAKES_PEOPLE, mentions
 
 # Between the parts of "Flyer, Anna, 3 March", "Flyer (Anna) by 3 March" and the like.
@@ -24,6 +24,8 @@ def with_listed_owner(
     names = [part for part in parts if people.is_person(part)]
     days = [part for part in parts if part not in names and read_due(part)]
     tasks = [p for p in parts if p not in {*names, *days} and p.lower() != "asap"]
+    if parts[1:2] == names and _has_topic(tasks):
+        tasks = [": ".join(tasks)]  # "Fair - Anna - print the flyer"
     if not len(names) == len(tasks) == 1 or days[1:]:
         return action
     task = tasks[0]
@@ -37,6 +39,12 @@ def with_listed_owner(
     elif action.text == f"{task}, {names[0]}" and mentions(TAKES_PEOPLE, task):
         return action
     return replace(action, text=task, owners=owners)
+
+
+def _has_topic(tasks: Sequence[str]) -> bool:
+    """Whether these are one word or two, and then an instruction."""
+    topic, *rest = tasks or [""]
+    return len(rest) == 1 and topic.count(" ") <= 1 and starts_with_verb(rest[0])
 
 
 def _parts(text: str, people: NameRecogniser) -> Iterator[str]:
