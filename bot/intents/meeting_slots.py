@@ -29,7 +29,11 @@ _LENGTH = re.compile(
 )
 _MEETING = r"(?:[\w ]{,25}\bmeeting(?: (?:on|of|in) [\w .]{,20}?)?|M-\d+)"
 _ENDS_AT = r"(?:will |should |must )?(?:ends?|finish(?:es)?) at "
-NEW_END = re.compile(rf"{_MEETING} {_ENDS_AT}\d[\d:.h]* ?(?:[ap]m)?[.!]?")
+_CLOCK = r"\d[\d:.h]*(?: ?[ap]m)?"
+_START_AND_END = re.compile(rf"starts at ({_CLOCK}) and {_ENDS_AT}")
+NEW_END = re.compile(
+    rf"{_MEETING} (?:{_START_AND_END.pattern}|{_ENDS_AT}){_CLOCK}[.!]?"
+)
 _NEW_PLACE = re.compile(
     rf"{_MEETING} (?:is|will be|takes place|will take place)(?: now| held)? "
     r"(?:(?:in person,? )?(?P<place>in (?P<town>[A-ZÀ-Þ][\w-]+)[^.?]*)|online)[.!]?"
@@ -141,8 +145,9 @@ def _new_time(
     if change and (target or "") in change[1]:  # not "to Friday from 10 to 12"
         english = change[1] if target else f"at {change[1]}"
     english = _NEIGHBOURING_PERIOD.sub(r"by 1 \1\2 \3", english)
+    english = _START_AND_END.sub(r"at \1-", english)
     time = slots.find_time(english)
-    if meeting and time and re.search(_ENDS_AT, english) and "start" not in english:
+    if meeting and time and re.search(_ENDS_AT, english):
         time = f"{meeting.starts_local:%H:%M}-{time}"
     shift = slots.find_duration(english)
     if shift and not shift.days and _LENGTH.search(english):

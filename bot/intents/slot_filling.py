@@ -42,6 +42,8 @@ _REPLIES = {
     "maybe": "Reply “maybe” to",
     "substitute": "Send a substitute to",
 }
+_FIRST_PERSON = frozenset({"i", "me", "my"})
+_ONLY_FOR_ONESELF = ("/sig pause", "/sig leave")
 # If the request names a cluster, these become its contacts or its profile.
 _DIRECTORIES = ("/sig members", "/sig clusters", "/sig clusters show")
 # A poll's card only counts them.
@@ -91,8 +93,8 @@ def read_slots(intent: Intent, line: str, context: Context | None) -> tuple[str,
 
     Without a context, dates stay in words and no meeting is looked up.
     """
-    if intent.name == "/meeting rsvp" and names_several_meetings(line, context):
-        return "/meeting list", {}  # a reply is to one meeting
+    if listing := _list_instead(intent, line, context):
+        return listing, {}
     if intent.name in {"/meeting next", "/meeting show"} and "template" in line.lower():
         return "/meeting template", _read_slots(intent, line, context)[1]
     if intent.name == "/sig pause" and (period := read_later_period(line, context)):
@@ -118,6 +120,15 @@ def read_slots(intent: Intent, line: str, context: Context | None) -> tuple[str,
     if others or may_continue(unread, is_date="{when}" in intent.line):
         return "/action list", {}  # never offer to change only some of those named
     return name, values | {"A": actions}
+
+
+def _list_instead(intent: Intent, line: str, context: Context | None) -> str:
+    """Return a list to show, if a request asks for more than its command can do."""
+    if intent.name == "/meeting rsvp" and names_several_meetings(line, context):
+        return "/meeting list"  # a reply is to one meeting
+    if intent.name in _ONLY_FOR_ONESELF and _starts_with_member(line, context):
+        return "/sig members"
+    return ""
 
 
 def _reason_to_cancel(line: str, tagged: str) -> str:
@@ -195,12 +206,18 @@ def _person_slots(
     person = values["person"] or ("" if named[1:] else "".join(named))
     if intent.name != "/meeting rsvp":
         return {"person": person, "cluster": ""} if person else {}
-    is_other = person or any(
-        folding.fold(member.name).partition(" ")[0] == words[0]
-        for member in context.members()
-    )
-    is_own = not is_other or {"i", "me", "my"}.intersection(words)
+    is_other = person or _starts_with_member(line, context)
+    is_own = not is_other or _FIRST_PERSON.intersection(words)
     return {} if is_own or values["reply"] == "substitute" else {"reply": ""}
+
+
+def _starts_with_member(line: str, context: Context | None) -> bool:
+    """Whether a sentence begins with a member's name, and leaves its sender out."""
+    words = re.findall(r"\w+", folding.fold(line))
+    if context is None or not words or _FIRST_PERSON.intersection(words):
+        return False
+    names = (*context.names().values(), *(each.name for each in context.members()))
+    return any(folding.fold(name).partition(" ")[0] == words[0] for name in names)
 
 
 def _narrow_intent(intent: Intent, values: Slots) -> str:

@@ -770,10 +770,11 @@ def test_news_of_an_email_member_is_not_the_senders_reply(text, line):
     [
         ("the meeting on 9 March ends at 11:00", "/meeting move M-3 to 10:00-11:00"),
         ("the next meeting will finish at 11.30", "/meeting move M-2 to 10:00-11:30"),
+        ("M-3 starts at 9:30 and ends at 11:00", "/meeting move M-3 to 9:30-11:00"),
         ("M-3 ends at 1pm", "/meeting move M-3 to 10:00-1pm"),
     ],
 )
-def test_new_end_keeps_the_start(text, line):
+def test_new_end_changes_the_meeting(text, line):
     assert offered(text) == [line]
 
 
@@ -787,3 +788,14 @@ def test_topic_for_a_later_meeting_leads_to_its_agenda(verb):
 
     assert [each.invocation.line for each in found.choices] == ["/meeting agenda M-3"]
     assert "“NIS2 deadlines”" in found.choices[0].label
+
+
+@pytest.mark.parametrize(
+    ("text", "command"),
+    [
+        ("Clara is on maternity leave until June", "/sig members"),
+        ("I am on maternity leave until June", "/sig pause until 1 June 2027"),
+    ],
+)
+def test_only_the_senders_own_absence_pauses_their_reminders(text, command):
+    assert recognise(text, CATALOGUE, CHAIR).choices[0].invocation.line == command
