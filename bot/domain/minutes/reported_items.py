@@ -36,9 +36,15 @@ def with_status_entries(draft: NotesDraft, actions: Sequence[NotesItem]) -> Note
     items = (
         _as_review(item, actions)
         for item in draft.items
-        if item.is_decision or item.numbers or not terse_statuses(item.text, tasks)
+        if not _only_lists_statuses(item, tasks)
     )
     return replace(draft, items=tuple(items))
+
+
+def _only_lists_statuses(item: NotesItem, tasks: Sequence[str]) -> bool:
+    statuses = terse_statuses(item.text, tasks)
+    is_promise = item.due and not statuses[1:]  # "Flyer ready by 3 May"
+    return bool(statuses) and not (item.is_decision or item.numbers or is_promise)
 
 
 def _as_review(item: NotesItem, actions: Sequence[NotesItem]) -> NotesItem:

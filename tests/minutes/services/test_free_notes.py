@@ -26,11 +26,11 @@ STATUSES = {"open": "open", "done": "done", "dropped": "cancelled"}
 # The most wrong results of each kind.
 LIMITS = {
     "tuning": {
-        "whole meeting": 76,
+        "whole meeting": 75,
         "done": 32,
-        "task": 27,
-        "extra": 27,
-        "decision": 23,
+        "task": 26,
+        "extra": 25,
+        "decision": 21,
         "dropped": 11,
         "new date": 10,
         "new owner": 6,
@@ -39,7 +39,7 @@ LIMITS = {
         "whole meeting": 32,
         "done": 18,
         "task": 9,
-        "extra": 11,
+        "extra": 10,
         "dropped": 5,
         "decision": 5,
         "new date": 3,
@@ -48,12 +48,12 @@ LIMITS = {
 }
 LIMITS_AS_TICKED = {
     "whole meeting": 43,
-    "done": 42,
+    "done": 41,
     "task": 23,
     "decision": 21,
     "new date": 16,
     "dropped": 14,
-    "extra": 5,
+    "extra": 4,
     "new owner": 3,
 }
 # The most single reports that are wrongly ticked, wrongly suggested and missed.

@@ -122,6 +122,7 @@ def test_status_under_a_plain_heading_is_no_new_action(group, heading, entry, st
         "Venue: Anna to send the contract to legal",
         "Venue: Anna, 3 March",
         "Venue: contract for legal, by 3 March (Anna)",
+        "Anna: workshop ready by 3 March",
         "Venue - Piet - pay the deposit",
         "Venue: 500 EUR for catering",
         "Workshop: first programme in April",

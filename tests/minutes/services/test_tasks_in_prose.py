@@ -306,6 +306,12 @@ def test_task_with_its_owner_elsewhere_is_read_and_is_no_decision(group, line, t
     assert not group.preview(2, f"We had a long talk.\n\n{line}").draft.overlooked
 
 
+def test_long_chain_of_helpers_is_read_once(group):
+    owners = " + ".join(["Anna", "Piet"] * 10)
+
+    assert tasks(group, f"Action: {owners} to book a room") == ["Anna Piet Book a room"]
+
+
 def test_chairing_the_next_meeting_is_no_task(group):
     assert not tasks(group, "Next meeting 9 March, Piet will chair.")
     assert tasks(group, "Piet will chair the jury.") == ["Piet Chair the jury"]

@@ -149,9 +149,10 @@ class NameRecogniser:
             fold_aligned(text)
         ):
             return ()
-        team = _WITH_HELPER.fullmatch(text)
-        if team and self.is_person(team[1]) and self.is_person(team[2]):
-            return (*self.names(team[1]), *self.names(team[2]))
+        if helped := _WITH_HELPER.fullmatch(text):
+            team = split_owners(f"{helped[1]}, {helped[2]}")
+            if all(map(self.is_known, team)):
+                return team
         parts = name_words(text)
         is_stacked = is_certain and self._first_names.issuperset(parts)
         if is_stacked and " ".join(parts) not in self._names:  # lines of a PDF's cell
