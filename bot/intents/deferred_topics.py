@@ -26,6 +26,9 @@ def recognise_topic_to_defer(
         if topic := find_named(words, topics):
             about = f"agenda {meeting.ref}"
             invocation = Invocation("/meeting", about, asks_first=True)
-            label = f"Open the agenda of {meeting.ref} to defer “{topic.title}”"
+            label = (
+                f"Open the agenda of {meeting.ref}, where you can edit "
+                f"“{topic.title}” and change its status to deferred"
+            )
             return Recognition(invocation.line, [Choice(invocation, label)])
     return None

@@ -27,7 +27,7 @@ _LENGTH = re.compile(
     r"^(?!.*\b(?:by|later|earlier|longer|shorter|more)\b)"
     r".*\b(?:make|only|lasts?|long|length|duration|shorten|extend)\b"
 )
-_MEETING = r"(?:[\w ]{,25}\bmeeting(?: (?:on|of|in) [\w .]{,20}?)?|M-\d+)"
+_MEETING = r"(?:[\w '\u2019]{,25}\bmeeting(?: (?:on|of|in) [\w .]{,20}?)?|M-\d+)"
 _ENDS_AT = r"(?:will |should |must )?(?:ends?|finish(?:es)?) at "
 _CLOCK = r"\d[\d:.h]*(?: ?[ap]m)?"
 _START_AND_END = re.compile(rf"starts at ({_CLOCK}) and {_ENDS_AT}")

@@ -201,7 +201,7 @@ def _person_slots(
     named = [
         f"<@{user_id}>"
         for user_id, name in context.names().items()
-        if folding.fold(name).partition(" ")[0] in words
+        if _first_name(name) in words
     ]
     person = values["person"] or ("" if named[1:] else "".join(named))
     if intent.name != "/meeting rsvp":
@@ -217,7 +217,11 @@ def _starts_with_member(line: str, context: Context | None) -> bool:
     if context is None or not words or _FIRST_PERSON.intersection(words):
         return False
     names = (*context.names().values(), *(each.name for each in context.members()))
-    return any(folding.fold(name).partition(" ")[0] == words[0] for name in names)
+    return words[0] in map(_first_name, names)
+
+
+def _first_name(name: str) -> str:
+    return folding.fold(name).partition(" ")[0]
 
 
 def _narrow_intent(intent: Intent, values: Slots) -> str:

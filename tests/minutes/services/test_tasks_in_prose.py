@@ -315,3 +315,9 @@ def test_long_chain_of_helpers_is_read_once(group):
 def test_chairing_the_next_meeting_is_no_task(group):
     assert not tasks(group, "Next meeting 9 March, Piet will chair.")
     assert tasks(group, "Piet will chair the jury.") == ["Piet Chair the jury"]
+
+
+def test_verb_in_the_present_tense_is_repeated_in_a_list_of_actions(group):
+    text = "Actions\n- Anna books the bus, Piet the hotel, by 3 March"
+
+    assert tasks(group, text) == ["Anna Book the bus 3/3", "Piet Book the hotel 3/3"]

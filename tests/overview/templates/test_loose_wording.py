@@ -771,6 +771,7 @@ def test_news_of_an_email_member_is_not_the_senders_reply(text, line):
         ("the meeting on 9 March ends at 11:00", "/meeting move M-3 to 10:00-11:00"),
         ("the next meeting will finish at 11.30", "/meeting move M-2 to 10:00-11:30"),
         ("M-3 starts at 9:30 and ends at 11:00", "/meeting move M-3 to 9:30-11:00"),
+        ("Tuesday's meeting ends at 11:00", "/meeting move M-2 to 10:00-11:00"),
         ("M-3 ends at 1pm", "/meeting move M-3 to 10:00-1pm"),
     ],
 )

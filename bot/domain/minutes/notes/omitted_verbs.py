@@ -9,7 +9,9 @@ _OBJECT = (
     r"(?=(?:the|an?) (?!(?:next |same |following )?(?:day|week|month)\b)"
     r"|(?:chapter|section|part) \d)"
 )
-_FIRST_TASK = re.compile(rf" (?:will|to) (?P<verb>[a-z]+) {_OBJECT}")
+_FIRST_TASK = re.compile(
+    rf"(?: (?:will|to) (?P<verb>[a-z]+)|^\w+ (?P<present>[a-z]+)s) {_OBJECT}"
+)
 _NEXT_OWNER = re.compile(
     rf"(?P<joint>,? and|[,;]) (?P<owner>[A-ZÀ-Þ]\w+(?: [A-ZÀ-Þ]\w+)?) {_OBJECT}"
 )
@@ -20,9 +22,11 @@ _TAKES_RECIPIENT = "send|give|show|tell|e?mail|offer|ask"
 def with_omitted_verbs(text: str, people: NameRecogniser) -> str:
     """Repeat the first task's verb after each other member who has only an object."""
     first = _FIRST_TASK.search(text)
-    if first is None or not starts_with_verb(first["verb"]):
+    if first is None:
         return text
-    verb = first["verb"]
+    verb = first["verb"] or first["present"]
+    if not starts_with_verb(verb):
+        return text
 
     def completed(match: re.Match[str]) -> str:
         is_recipient = match["joint"] == " and" and mentions(_TAKES_RECIPIENT, verb)
