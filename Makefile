@@ -59,6 +59,8 @@ demo: $(READY)  ## try everything on this machine, without Slack
 
 # Many tests wait for a message or a process, so use more workers than cores.
 WORKERS := -n 3 --dist loadfile --no-loadscope-reorder
+# The quick tests rarely wait, and each extra worker has to import and collect them all.
+test: WORKERS := -n auto --maxprocesses 3 --dist loadfile --no-loadscope-reorder
 
 # FEATURE=meetings runs one folder of tests/; AT="2028-02-29T12:00+00:00" sets the time.
 PYTEST = $(BIN)/pytest $(WORKERS) $(FEATURE:%=tests/%) $(if $(AT),--at "$(AT)") $(ARGS)
