@@ -13,6 +13,12 @@ from bot.domain.scheduling.typed_details import PLATFORM
 from bot.intents import slots
 from bot.intents.catalogue import Intent
 from bot.intents.context import Context, Slots
+from bot.intents.meeting_lengths import (
+    MEETING,
+    read_length,
+    read_times,
+    with_time_range,
+)
 from bot.intents.time_slots import find_meeting_date, format_day, full_date
 from bot.intents.titles import find_quoted
 
@@ -23,19 +29,8 @@ _RECENT = timedelta(days=180)
 _UNDATED = ("/meeting calendar", "/meeting start", "/meeting end", "/action list")
 _TARGET = re.compile(r"\b(?:to|until|auf|au|al?|naar|na|para)(?: (?:den|el|the))? $")
 _CONJUNCTION = re.compile(r",? (?:and|n?or|&) (?:[io]n )?")
-_LENGTH = re.compile(
-    r"^(?!.*\b(?:by|later|earlier|longer|shorter|more)\b)"
-    r".*\b(?:make|only|lasts?|long|length|duration|shorten|extend)\b"
-)
-_MEETING = r"(?:[\w '\u2019]{,25}\bmeeting(?: (?:on|of|in) [\w .]{,20}?)?|M-\d+)"
-_ENDS_AT = r"(?:will |should |must )?(?:ends?|finish(?:es)?) at "
-_CLOCK = r"\d[\d:.h]*(?: ?[ap]m)?"
-_START_AND_END = re.compile(rf"starts at ({_CLOCK}) and {_ENDS_AT}")
-NEW_END = re.compile(
-    rf"{_MEETING} (?:{_START_AND_END.pattern}|{_ENDS_AT}){_CLOCK}[.!]?"
-)
 _NEW_PLACE = re.compile(
-    rf"{_MEETING} (?:is|will be|takes place|will take place)(?: now| held)? "
+    rf"{MEETING} (?:is|will be|takes place|will take place)(?: now| held)? "
     r"(?:(?:in person,? )?(?P<place>in (?P<town>[A-ZÀ-Þ][\w-]+)[^.?]*)|online)[.!]?"
 )
 # As in "move it to the week after".
@@ -141,18 +136,16 @@ def _meetings_on(
 def _new_time(
     english: str, target: str | None, meeting: Meeting | None, context: Context | None
 ) -> str:
+    english = with_time_range(english)
     change = re.search(r"\bfrom .+? to (.+)", english)
     if change and (target or "") in change[1]:  # not "to Friday from 10 to 12"
         english = change[1] if target else f"at {change[1]}"
     english = _NEIGHBOURING_PERIOD.sub(r"by 1 \1\2 \3", english)
-    english = _START_AND_END.sub(r"at \1-", english)
-    time = slots.find_time(english)
-    if meeting and time and re.search(_ENDS_AT, english):
-        time = f"{meeting.starts_local:%H:%M}-{time}"
+    time = read_times(english, meeting)
+    if (minutes := read_length(english, meeting)) is not None:
+        day_and_time = f"{full_date([target] if target else [], context)} {time}"
+        return f"{day_and_time} {minutes} min" if minutes > 0 else day_and_time.strip()
     shift = slots.find_duration(english)
-    if shift and not shift.days and _LENGTH.search(english):
-        minutes = shift.hours * 60 + shift.minutes
-        return f"{full_date([target] if target else [], context)} {time} {minutes} min"
     if meeting and not target and shift:
         sign = -1 if slots.keyword("earlier", english) else 1
         start: datetime = meeting.starts_local + shift * sign

@@ -5,7 +5,8 @@ from collections.abc import Callable, Mapping
 
 from bot.intents.catalogue import Effect, Intent
 from bot.intents.free_text import AGENDA_TOPIC, QUESTION_TO_ALL
-from bot.intents.meeting_slots import NEW_END, read_new_place
+from bot.intents.meeting_lengths import changes_length
+from bot.intents.meeting_slots import read_new_place
 from bot.intents.slot_filling import REASON_THEN_CANCEL
 from bot.intents.vote_requests import VOTE_REQUEST
 
@@ -109,7 +110,7 @@ _WORDINGS: Mapping[str, Callable[[str], object]] = {
     "/sig privacy": _DELETE_MY_DATA.search,
     "/meeting rsvp": _ABOUT_REPLIES.fullmatch,
     "/meeting attendance": _WHO_CAME.fullmatch,
-    "/meeting move": lambda line: read_new_place(line) or NEW_END.fullmatch(line),
+    "/meeting move": lambda line: read_new_place(line) or changes_length(line),
     "/action list": _SOMEONES_ACTIONS.fullmatch,
     "/sig ask": QUESTION_TO_ALL.fullmatch,
     "/whitepaper export": _EDIT_IN_WORD.fullmatch,
@@ -148,5 +149,5 @@ def is_denied(intent: Intent | None, line: str) -> bool:
     if intent.name == "/sig leave":
         return bool(_FROM_MEETING.search(line) or _NEGATED.search(line))
     if denial := _DENIED_BY.get(intent.name):
-        return bool(denial.search(line))
+        return bool(denial.search(line)) and not changes_length(line)
     return intent.effect is Effect.DESTROYS and bool(_NEGATED.search(line))

@@ -800,3 +800,28 @@ def test_topic_for_a_later_meeting_leads_to_its_agenda(verb):
 )
 def test_only_the_senders_own_absence_pauses_their_reminders(text, command):
     assert recognise(text, CATALOGUE, CHAIR).choices[0].invocation.line == command
+
+
+@pytest.mark.parametrize(
+    ("text", "change"),
+    [
+        ("extend the next meeting by 30 minutes", "90 min"),
+        ("make the next meeting 30 minutes longer", "90 min"),
+        ("add 30 minutes to the next meeting", "90 min"),
+        ("shorten the next meeting by 15 minutes", "45 min"),
+        ("the next meeting will be half an hour shorter", "30 min"),
+        ("extend the next meeting to 2 hours", "120 min"),
+        ("the next meeting needs 2 hours", "120 min"),
+        ("the next meeting starts at 9 and ends at 11", "9:00-11:00"),
+        ("the next meeting is from 2 to 3.30", "14:00-15:30"),
+        ("move the next meeting from 10 to 11", "11:00"),
+        ("move the next meeting by 30 minutes", "9 February 2027 10:30"),
+        ("make the next meeting 30 minutes later", "9 February 2027 10:30"),
+    ],
+)
+def test_new_length_is_told_from_a_new_start(text, change):
+    assert offered(text) == [f"/meeting move M-2 to {change}"]
+
+
+def test_meeting_is_not_shortened_to_nothing():
+    assert offered("shorten the next meeting by 2 hours") == ["/meeting move M-2"]
