@@ -22,6 +22,7 @@ from bot.domain.minutes.report_items import (
 )
 from bot.domain.minutes.reports import Report
 from bot.domain.minutes.status_lists import terse_statuses
+from bot.domain.minutes.summaries import is_summary
 
 
 def without_citations(draft: NotesDraft, reports: Sequence[Report]) -> NotesDraft:
@@ -36,7 +37,7 @@ def with_status_entries(draft: NotesDraft, actions: Sequence[NotesItem]) -> Note
     items = (
         _as_review(item, actions)
         for item in draft.items
-        if not _only_lists_statuses(item, tasks)
+        if not (_only_lists_statuses(item, tasks) or is_summary(item.text))
     )
     return replace(draft, items=tuple(items))
 

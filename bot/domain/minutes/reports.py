@@ -21,23 +21,11 @@ from bot.domain.minutes.notes.vocabulary import mentions
 from bot.domain.minutes.report_items import continues_task, verb_of
 from bot.domain.minutes.report_matching import assign, evidence_for
 from bot.domain.minutes.report_passages import Passage, Sentence, read_passages
-from bot.domain.minutes.task_results import FINISHED
+from bot.domain.minutes.summaries import finished_by_summary, is_summary
 from bot.domain.minutes.task_words import stems
 
 _APPROVED = "approved|adopted|accepted|confirmed|agreed|ok"
 _WHICH_MINUTES = re.compile(rf"(?i)\b(?:M-\d+|{'|'.join(month_abbr[1:])})")
-_ACTIONS = (
-    r"(?:two |three |open |other |old |previous )?(?:action|task)s?(?: points| items)?"
-    r"(?: (?:from|of) (?:the )?last \w+)?"
-)
-# The group that matches is the owner, if the summary is about only one member.
-_ALL_DONE = re.compile(
-    r"(?i)(?:[\w ]+: )?"
-    r"(?:(?:all (?:the )?|(?:all |both )?(?:of )?(?:(my)|(\w+)['\u2019]s) )"
-    rf"{_ACTIONS}(?: are| were| have been)?(?: all| both)? {FINISHED}"
-    rf"|(\w+) (?:ha(?:s|ve) )?{FINISHED} (?:all|both) (?:of )?"
-    rf"(?:his|her|my) {_ACTIONS})\W*"
-)
 # With one of these, a sentence may add a reservation to the one before it.
 _QUALIFIES = "it|them|this|rest|but|however|only|except"
 # With less than this, a sentence may well be about something else.
@@ -109,7 +97,8 @@ def find_reports(
     Unless it ``reads_numbers``, "A-2" may be the secretariat's number for any action.
     """
     passages = read_passages(text, actions, items, key_of, reads_numbers=reads_numbers)
-    found = assign(passages, actions)
+    specific = [each for each in passages if not is_summary(each[0].text)]
+    found = assign(specific, actions)
     starts = [passage[0] for _, passage in found]
     for action, (first, *rest) in found:
         own = [first, *takewhile(lambda each: each not in starts, rest)]
@@ -122,13 +111,9 @@ def find_reports(
             else report
         )
     reported = [action for action, _ in found]
-    summaries = [each[0].text for each in passages if _finishes_all(each)]
-    for action in (each for each in actions if each not in reported):
-        covering = [each for each in summaries if _covers(each, action, key_of)]
-        if covering:
-            yield Report(
-                action=action, text=covering[0], progress=Progress.PROBABLY_DONE
-            )
+    for action, summary in finished_by_summary(passages, actions, key_of):
+        if action not in reported:
+            yield Report(action=action, text=summary, progress=Progress.PROBABLY_DONE)
 
 
 def _report(
@@ -165,20 +150,6 @@ def _report(
         is_cited=is_cited,
         cited_as=words.removesuffix(text),
     )
-
-
-def _finishes_all(passage: Passage) -> bool:
-    """Whether a passage is like "All actions from last time are done"."""
-    return bool(_ALL_DONE.fullmatch(passage[0].text)) and not any(
-        is_unfinished(each.text) for each in passage
-    )
-
-
-def _covers(summary: str, action: NotesItem, key_of: Callable[[str], str]) -> bool:
-    """Whether a summary is about everyone's actions, or those of this one's owner."""
-    match = _ALL_DONE.fullmatch(summary)
-    names = [name for name in match.groups() if name] if match else []
-    return all(action.outcome.owners == (key_of(name),) for name in names)
 
 
 def _without_speaker(

@@ -45,6 +45,7 @@ _RESULTS = {
     "book reserve secure fix schedule arrange confirm find": (
         f"{_COMPLETED}|booked|reserved|secured|confirmed|fixed|arranged|{_WE_HAVE}"
     ),
+    "ask apply": f"{_COMPLETED}|granted|approved",
     "look search": f"{_COMPLETED}|found|{_WE_HAVE}",
     "hold run host organise organize": f"{_COMPLETED}|held|ran|(?:took|taken) place",
     "talk speak meet contact call approach": (

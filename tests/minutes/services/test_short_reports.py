@@ -126,13 +126,16 @@ def test_status_under_a_plain_heading_is_no_new_action(group, heading, entry, st
         "Venue - Piet - pay the deposit",
         "Venue: 500 EUR for catering",
         "Workshop: first programme in April",
-        "Flyer: no news",
     ],
 )
 def test_other_entry_under_that_heading_is_still_offered_as_new(group, entry):
     draft = group.preview(2, f"Present: Anna, Piet\n\nActions\n- {entry}").draft
 
     assert [item.selected for item in draft.items] == [True]
+
+
+def test_status_of_unlisted_work_is_no_new_action(group):
+    assert not group.preview(2, "Actions\n- Flyer: no news").draft.items
 
 
 def test_next_step_after_a_status_is_still_offered(group):
@@ -248,3 +251,37 @@ def test_action_that_its_owner_no_longer_needs_to_do_is_suggested_as_dropped(gro
     assert [(i.numbers, i.status) for i in draft.overlooked.values()] == [
         ((1,), "cancelled")
     ]
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "Actions from last time: all done except the venue and the speakers.",
+        "All actions from January are done, apart from the venue and the speakers.",
+        "Actions: all done except venue, speakers",
+        "Talk\n\nReview of actions\nAll done except the venue and the speakers.",
+    ],
+)
+def test_summary_suggests_closing_all_but_its_exceptions(group, line):
+    assert readings(group, line) == {2: "suggested", 3: "suggested"}
+    assert not group.preview(2, OPENING + line).draft.items
+
+
+@pytest.mark.parametrize("line", ["All done except the layout.", "Flyer: all done."])
+def test_summary_of_other_work_closes_nothing(group, line):
+    assert readings(group, line) == {}
+
+
+@pytest.mark.parametrize(
+    ("line", "expected"),
+    [
+        ("Budget: granted", {1: "ticked"}),
+        ("CEBR approved the budget.", {1: "suggested"}),
+        ("We approved the budget.", {}),
+        ("The budget has not been granted yet.", {}),
+    ],
+)
+def test_request_is_finished_once_it_is_granted(database, line, expected):
+    group = after_first_minutes(database, "Action: Anna to ask CEBR for a budget")
+
+    assert readings(group, line) == expected

@@ -321,3 +321,45 @@ def test_verb_in_the_present_tense_is_repeated_in_a_list_of_actions(group):
     text = "Actions\n- Anna books the bus, Piet the hotel, by 3 March"
 
     assert tasks(group, text) == ["Anna Book the bus 3/3", "Piet Book the hotel 3/3"]
+
+
+@pytest.mark.parametrize(
+    ("entry", "expected"),
+    [
+        ("Flyer - Piet prints 200 copies", ["Piet Flyer - Piet prints 200 copies"]),
+        ("Logos: everybody sends one", ["all Logos: everybody sends one"]),
+        ("Programme: Anna + Piet, first draft", ["Anna Piet Programme: first draft"]),
+        ("Website: update the members page", ["Website: update the members page"]),
+        ("logo: send to the printer", ["logo: send to the printer"]),
+        ("Anna flyer, Piet budget by 1 March", ["Anna Flyer", "Piet Budget 1/3"]),
+        ("Flyer: Anna thinks it is too long", []),
+        ("Budget: 500 EUR for catering", []),
+    ],
+)
+def test_topic_in_a_list_of_actions_is_no_owner(group, entry, expected):
+    assert tasks(group, f"Actions\n{entry}") == expected
+
+
+def test_unknown_name_in_a_list_of_actions_is_still_asked_about(group):
+    (item,) = group.preview(2, "Actions\nRita: send the list").draft.items
+
+    assert item.written == "Rita"
+
+
+@pytest.mark.parametrize(
+    ("line", "expected"),
+    [
+        ("Flyer: Piet will print 200 copies", ["Piet Print 200 copies (Flyer)"]),
+        ("Flyer - Piet prints 200 copies", ["Piet Print 200 copies (Flyer)"]),
+        ("Blog: Anna writes a short text", ["Anna Write a short text (Blog)"]),
+        ("Fair: Anna will book the room", ["Anna Book the room"]),
+        (
+            "Speakers: all send one name by 1 March",
+            ["all Send one name (Speakers) 1/3"],
+        ),
+        ("Photos: all received by 1 March", []),
+        ("Legal check - Piet - now 1 March", []),
+    ],
+)
+def test_task_after_a_label_keeps_the_label_if_it_needs_it(group, line, expected):
+    assert tasks(group, line) == expected

@@ -130,7 +130,7 @@ class ActionReader:
 
     def read_all(self, text: str, owners: tuple[str, ...] = ()) -> list[ProposedAction]:
         """Read an item that may hold several actions: "Anna to ask; Piet to answer"."""
-        written = text[:MAX_ITEM_LENGTH]
+        written = terse.with_owner_labels(text[:MAX_ITEM_LENGTH], self.people)
         text = with_omitted_verbs(written, self.people)
         actions: list[ProposedAction] = []
         start = 0
@@ -215,10 +215,11 @@ class ActionReader:
         return has_modal and is_complete and (is_known or starts_with_verb(task))
 
     def _with_final_text(self, action: ProposedAction) -> ProposedAction:
-        owners = action.owners or self.people.within(action.text)
+        owners = action.owners
         task = _without_label(action.text)
         if task != action.text and not owners:
             owners, task = self.people.leading(task)
+        owners = owners or self.people.within(action.text)
         task = self.people.without_me(task)
         return replace(action, text=as_sentence(task), owners=owners)
 

@@ -36,7 +36,7 @@ from bot.domain.minutes.notes.models import (
     ProposedDecision,
 )
 from bot.domain.minutes.notes.numbered_actions import carried_by_number, done_by_number
-from bot.domain.minutes.notes.people import starts_with_verb
+from bot.domain.minutes.notes.people import after_topic, starts_with_verb
 from bot.domain.minutes.notes.prose_tasks import ProseTaskCollector
 from bot.domain.minutes.notes.sections import ATTENDANCE, NotesSection
 from bot.domain.minutes.notes.statuses import UNCLEAR, may_close, status_of, with_status
@@ -371,7 +371,8 @@ class ItemCollector:
             self._item = line
         else:
             is_remark = line.text.endswith("?") or prose.reports_progress(line.text)
-            is_item = is_task or (line.is_bullet and not is_remark)
+            is_listed = line.is_bullet or starts_with_verb(after_topic(line.text))
+            is_item = is_task or (is_listed and not is_remark)
             if action.owners and prose.is_announcement(line.text):
                 is_item = False
             is_old = section is NotesSection.REVIEW and not (

@@ -31,7 +31,7 @@ _WILL = (
     rf"| {_ADVERBS}(?:will|must|should|ha(?:s|ve) to|is \w+ed to|undertook to)"
 )
 _TASK = re.compile(
-    r"(?:^|(?<=[:,;>→] )|(?<=@)|(?<= so )|(?<= and ))"
+    r"(?:^|(?<=[:,;>→] )|(?<= [-\u2013] )(?=\w+ [a-z])|(?<=@)|(?<= so )|(?<= and ))"
     r"(?P<owner>[A-ZÀ-Þ]\w*(?: (?:and )?[A-ZÀ-Þ]\w*)?|\w+)"
     rf"(?:(?P<future>{_WILL})"
     rf"|(?P<noun> [-=]?>| →|{_BE} (?:responsible for|in charge of)"

@@ -11,9 +11,9 @@ from bot.domain.group.owners import (
     means_everyone,
     split_owners,
 )
-from bot.domain.minutes.notes import vocabulary
+from bot.domain.minutes.notes import signals, vocabulary
 from bot.domain.minutes.notes.models import Attendee
-from bot.domain.minutes.notes.vocabulary import pattern
+from bot.domain.minutes.notes.vocabulary import mentions, pattern
 
 EDGES = " ,;:|-\u2013\u2014→>="
 # A sign directly before a number is part of it: "-5%", ">50", ">=3".
@@ -39,6 +39,7 @@ _MYSELF = re.compile(r"(?:^|(?<=, )|(?<= and ))(?:[Mm]e|[Mm]yself)(?=$|, | and )
 _EMPLOYER = re.compile(r" from (?:the )?[\w-]+(?: [\w-]+){,2}$")
 _WITH_HELPER = re.compile(r"([^()]+?),? \(?(?:(?:together )?with|\+) ([^()]+)\)?")
 _FIELD_END = re.compile(r", (?![A-Z])| [-\u2013(]| by | \d| (?i:asap)")
+SHORT_LABEL = re.compile(r"(\w+(?: \w+){0,2})(?::| [-\u2013](?= [A-ZÀ-Þ])) ")
 _MAX_NAME_WORDS = 5
 
 
@@ -178,6 +179,7 @@ class NameRecogniser:
             is_handle = (
                 head.isalnum()
                 and fold_aligned(head) not in vocabulary.NOT_NAMES
+                and not is_usual_topic(head)
                 and starts_with_verb(rest)
                 and (head.islower() or bool(cut["will"]))
             )
@@ -192,7 +194,10 @@ class NameRecogniser:
             owners = self.names(match[1] or match[2])
             if owners and all(map(self.is_known, owners)):
                 return owners
-        return ()
+        entry = after_topic(text)
+        owners, task = self._subject(entry)
+        is_task = task != entry and not mentions(f"^{signals.NO_WORK}", task)
+        return owners if is_task and all(map(self.is_known, owners)) else ()
 
     def _is_in_group(self, name: str) -> bool:
         match = self._group.resolve(name) if self._group else None
@@ -216,7 +221,7 @@ class NameRecogniser:
             parts[0] == "All" and text.endswith("s")
         ):
             return not vocabulary.FILLERS.intersection(parts[1:]) and parts[3:] == []
-        if not parts[1:] and self._is_ordinary(parts[0]):
+        if is_usual_topic(text) or (not parts[1:] and self._is_ordinary(parts[0])):
             return False
         return all(_is_name_part(part, last=parts[-1]) for part in parts)
 
@@ -286,6 +291,17 @@ def _is_name_part(part: str, *, last: str) -> bool:
     if part[0].isupper() and part.lower() not in vocabulary.VERBS:
         return True
     return part in vocabulary.NAME_PARTICLES and part != last
+
+
+def is_usual_topic(label: str) -> bool:
+    """Whether a label is like "Logo" or "June workshop", and so is no one's name."""
+    return re.split("[ -]", label)[-1].lower() in vocabulary.TOPICS
+
+
+def after_topic(text: str) -> str:
+    """Return the "print it" of "Flyer: print it", or "" if there is no such label."""
+    label = SHORT_LABEL.match(text)
+    return text[label.end() :] if label else ""
 
 
 def strip_edges(text: str) -> str:

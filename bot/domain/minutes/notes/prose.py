@@ -9,7 +9,11 @@ from bot.domain.common.folding import fold_aligned
 from bot.domain.common.sentences import sentence_spans
 from bot.domain.group.owners import means_everyone
 from bot.domain.minutes.notes import motions, signals, vocabulary, vote_words
-from bot.domain.minutes.notes.people import NameRecogniser, starts_with_verb
+from bot.domain.minutes.notes.people import (
+    SHORT_LABEL,
+    NameRecogniser,
+    starts_with_verb,
+)
 from bot.domain.minutes.notes.vocabulary import pattern
 
 _MAX_SUBJECT = 60
@@ -141,7 +145,6 @@ _NOUN_PHRASE = re.compile(
     rf"((?:\w+'s )?\w\w+(?: (?!\w+n't|(?:{_AFTER_NOUN}|{signals.PAST}|was|were"
     r"|ha[sd]|have|last|yesterday|today|still|looks|\w+ly)\b)\w+){0,2})"
 )
-_SHORT_LABEL = re.compile(r"(\w+(?: \w+){0,2}): ")
 _PROMISE = re.compile(r"(\w+) (?:was|is) [\w ,]+ s?he promised (?:\w+ ){0,3}?to (.+)")
 _NO_PROGRESS = (
     "no (?:news|update|progress)|not (?:yet )?(?:done|finished|ready|started)"
@@ -273,7 +276,7 @@ def find_assignment(sentence: str, people: NameRecogniser) -> tuple[str, str] | 
 
 def short_label(text: str, people: NameRecogniser) -> str:
     """Return the "Flyer" of "Flyer: half done", unless it is someone's name."""
-    label = _SHORT_LABEL.match(text)
+    label = SHORT_LABEL.match(text)
     return label[1] if label and not people.is_person(label[1]) else ""
 
 

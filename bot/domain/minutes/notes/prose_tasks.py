@@ -28,7 +28,11 @@ from bot.domain.minutes.notes.models import (
     MAX_ITEMS,
     ProposedAction,
 )
-from bot.domain.minutes.notes.people import NameRecogniser, starts_with_verb
+from bot.domain.minutes.notes.people import (
+    NameRecogniser,
+    after_topic,
+    starts_with_verb,
+)
 from bot.domain.minutes.notes.reported_tasks import reported_task
 from bot.domain.minutes.notes.template.action_lines import read_tasks, with_topic
 
@@ -43,6 +47,9 @@ _NO_TOPIC = (
 _SUBJECT = re.compile(r"[A-ZÀ-Þ]\w+(?: [A-ZÀ-Þ]\w+)?(?=[ :])")
 _SAME_DATE = re.compile(r",? (?:by |with )?(?:the )?same (?:date|deadline)(?=\W*$)")
 _ARROW = re.compile(r"\w+ (?:[-=]>|→) ")
+_FOR_ALL = re.compile(
+    r"(?i)(?:all|every(?:one|body)|each cluster) (\w+?)s? .*\b(?:by|before) "
+)
 _CONDITION = f"^(?:if|unless|in case|{vocabulary.HEDGE})"
 
 
@@ -82,7 +89,7 @@ class ProseTaskCollector:
                 or _topic_of(line, previous)
             )
             task = with_next_deadline(sentence, after, self._reader)
-            task = self._with_same_date(task)
+            task = _without_topic_before_all(self._with_same_date(task))
             is_statement = _is_statement(sentence)
             if is_statement and self.add_assigned(
                 task, line, topic, is_review=is_review
@@ -205,6 +212,13 @@ class ProseTaskCollector:
 
 def _is_statement(sentence: str) -> bool:
     return not (sentence[MAX_ITEM_LENGTH:] or sentence.endswith("?"))
+
+
+def _without_topic_before_all(sentence: str) -> str:
+    """Drop the label of "Logos: everyone sends one by 3 May", which hides the owner."""
+    task = after_topic(sentence)
+    for_all = _FOR_ALL.match(task)
+    return task if for_all and starts_with_verb(for_all[1]) else sentence
 
 
 def _with_neighbours(paragraph: str) -> Iterator[tuple[str, str, str]]:

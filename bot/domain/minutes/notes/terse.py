@@ -6,12 +6,21 @@ from dataclasses import replace
 from datetime import date
 
 from bot.domain.minutes.notes.models import ProposedAction
-from bot.domain.minutes.notes.people import NameRecogniser, starts_with_verb
+from bot.domain.minutes.notes.people import (
+    NameRecogniser,
+    is_usual_topic,
+    starts_with_verb,
+)
 from bot.domain.minutes.notes.vocabulary import TAKES_PEOPLE, mentions
 
 # Between the parts of "Flyer, Anna, 3 March", "Flyer (Anna) by 3 March" and the like.
 _SEPARATOR = re.compile(r"[\])]?[,;:\])] | [-\u2013/>] | [\[(]| (?=by |until )")
 _OWNER_THEN_DATE = re.compile(r"(\D+) (\d.*|(?i:asap))")
+_NEXT_ENTRY = re.compile("[,;] ")
+_OWNER_AND_TOPIC = re.compile(
+    r"(?P<owner>\w+(?: (?:and|[+&]) \w+)?) "
+    r"(?P<task>(?P<noun>[a-z]+)(?: (?:by|until) [\w ./]+)?)\.?"
+)
 
 
 def with_listed_owner(
@@ -41,10 +50,23 @@ def with_listed_owner(
     return replace(action, text=task, owners=owners)
 
 
+def with_owner_labels(text: str, people: NameRecogniser) -> str:
+    """Rewrite "Anna flyer, Piet budget" as "Anna: flyer; Piet: budget"."""
+    entries = [_OWNER_AND_TOPIC.fullmatch(each) for each in _NEXT_ENTRY.split(text)]
+    labelled = [
+        f"{entry['owner']}: {entry['task']}"
+        for entry in entries
+        if entry and is_usual_topic(entry["noun"]) and people.is_person(entry["owner"])
+    ]
+    return "; ".join(labelled) if len(labelled) == len(entries) else text
+
+
 def _has_topic(tasks: Sequence[str]) -> bool:
-    """Whether these are one word or two, and then an instruction."""
+    """Whether these are one word or two, and then what is to be done about them."""
     topic, *rest = tasks or [""]
-    return len(rest) == 1 and topic.count(" ") <= 1 and starts_with_verb(rest[0])
+    if len(rest) != 1 or topic.count(" ") > 1:
+        return False
+    return starts_with_verb(rest[0]) or is_usual_topic(topic)
 
 
 def _parts(text: str, people: NameRecogniser) -> Iterator[str]:

@@ -397,6 +397,19 @@ VERBS = _set("""accept add address adjust agree align allow analyse analyze anno
     simplify rework recruit reserve hire rent obtain negotiate install adapt refresh
     devise select choose calculate renew reimburse nominate sort
     update upgrade upload use verify volunteer vote wait work write""")
+# Nouns that often label an entry, as a name does: "Logo: send it by Friday".
+TOPICS = _set("""agenda annex application article attendance banner benchmark brochure
+    budget calendar campaign case catering chapter chapters communication conference
+    contract costs database date dates deadline dinner dissemination event events
+    feedback fee fees figures finance finances flyer folder foreword funding glossary
+    guide hotel interviews introduction invitation invitations keynote layout leaflet
+    letter linkedin location logistics logo logos mapping membership minutes newsletter
+    pager paper photos pilot planning podcast poster practices presentation press
+    printing program programme project proofreading publication questionnaire quotes
+    recommendations recording registration registrations results roadmap room slides
+    speaker speakers sponsors summary survey template timeline title training
+    translation translations travel venue video visit webinar webinars website
+    whitepaper workshop""")
 # Capitalised words that start sentences but are not names.
 NOT_NAMES = VERBS | _set("""a an the this that these those there it its we i you they he
     she our my your their if when once then also and but or so not no yes how what who

@@ -10,6 +10,7 @@ from bot.domain.common import dates
 from bot.domain.group.owners import OwnerIndex
 from bot.domain.minutes.notes.actions import MONTH_OF_EVENT, ActionReader, as_sentence
 from bot.domain.minutes.notes.models import ProposedAction
+from bot.domain.minutes.notes.vocabulary import FEW
 
 # Other ways to write what the shared reader knows.
 _SYNONYMS = {
@@ -28,9 +29,16 @@ _MONTH = "|".join(month_name[1:])
 _POSSIBLE_DEADLINE = re.compile(
     rf"(?:\b\d\d?[./]\d\d?|(?:\bfor \d\d?|(?<=, )[\w ]+) (?:{_MONTH}))$"
 )
+# Such an object could belong to any topic.
+_GENERIC = (
+    "(?:text|name|draft|version|proposal|quote|date|link|reminder|comment|idea|option"
+    "|example|paragraph)s?|copies|feedback|input"
+)
 _VAGUE = re.compile(
     r"\w+(?: (?:it|them)\b.*| this(?: \w+)?|(?: \w+){1,3} of it)?"
     r"|\w+ (?:him|her)|(?:Ask|Call|Contact) (?:his|her|their|our) \w+"
+    rf"|\w+(?: (?:an?|the|their|some|\d+|{FEW}))?"
+    rf"(?: (?:short|first|new|final|possible))? (?:{_GENERIC})"
 )
 _MAX_NAME_WORDS = 10
 _MAX_TASKS = 12
