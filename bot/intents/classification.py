@@ -35,7 +35,10 @@ _GUESS_LEAD = 2.5
 # These need no confirmation, but would be alarming as a wrong answer.
 _NEVER_GUESSED = frozenset({"/sig leave", "/sig pause", "/sig privacy"})
 # Two dates with their times outweigh the verb, and look like a new meeting.
-_MOVE = re.compile(r"(?i)(?:please )?(?:move|reschedule|postpone)\b")
+_MOVE = re.compile(
+    r"(?i)(?:(?:I|we) (?:need|have|want|would like) to |please )?"
+    r"(?:move|reschedule|postpone)\b"
+)
 _CLAUSE_END = re.compile(r"(?<=\?) |[.!,;] ")
 # Higher than for a whole request, because the other clauses are ignored.
 _CLAUSE_THRESHOLD = 0.8

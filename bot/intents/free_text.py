@@ -56,7 +56,8 @@ QUESTION_TO_ALL = re.compile(
 )
 # Unless the meeting is named last, or the request ends politely.
 _AGENDA_WITH_COLON = re.compile(
-    r"(?i)\bagenda\b[^:]{,40}: (?!.*\b(?:meeting|call|M-\d+|please|thanks?)\b)(.+)"
+    r"(?i)\b(?:agenda|topic)\b[^:]{,40}: "
+    r"(?!.*\b(?:meeting|call|M-\d+|please|thanks?)\b)(.+)"
 )
 # "… on telecare" belongs to a topic, but "… on the agenda" and "… on 9.3." don't.
 _REST_OF_TOPIC = re.compile(
@@ -156,7 +157,7 @@ def _extend_text(intent: Intent, line: str, text: str) -> str:
     if intent.name == "/action done" and not re.search(r"[,:;.-] $", before):
         # Evidence is a clause of its own, or a link.
         return next(iter(slots.URL.findall(line)), "")
-    if intent.name == "/meeting schedule" and not any(map(str.isalpha, text)):
+    if intent.name == "/meeting schedule" and _is_only_a_time(text):
         return ""
     if text and intent.name in _WITH_REASON and not slots.REFERENCE.search(rest):
         return text + rest
@@ -168,6 +169,12 @@ def _extend_text(intent: Intent, line: str, text: str) -> str:
     if text and is_dated and slots.find_dates(slots.in_english(rest)):
         return text + re.split(f"(?i){CLOSING_REQUEST}", rest)[0]
     return text + _last_words(intent, rest) if text else ""
+
+
+def _is_only_a_time(text: str) -> bool:
+    """Whether a meeting's tagged subject is a number, or says how it repeats."""
+    repeats = slots.find_recurrence(slots.in_english(text))
+    return bool(repeats) or not any(map(str.isalpha, text))
 
 
 def _last_words(intent: Intent, rest: str) -> str:

@@ -29,7 +29,9 @@ _MORE_TIME = re.compile(
     r"|another (?:week|month)|extension|takes? longer|(?:be|running) late"
     r"|(?:push|extend|move|postpone) (?:\w+ ){,3}deadline)\b"
 )
-_EXTEND = re.compile(r"(?i)(?:please )?(?:extend|postpone|delay|push)\b")
+_EXTEND = re.compile(
+    r"(?i)(?:please |(?:I|we) (?:need|have|want) to )?(?:extend|postpone|delay|push)\b"
+)
 _POSTPONED = re.compile(
     r"(?i)\b(?:extend|postpone|delay|push|slip|move|shift)\w*"
     r"|\b(?:until|till|instead)\b"

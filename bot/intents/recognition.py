@@ -3,6 +3,7 @@
 import re
 from collections.abc import Mapping
 
+from bot.domain.common.files.content import is_content
 from bot.domain.common.text import normalise_line, shorten
 from bot.domain.whitepaper.sections import WHOLE_PAPER, split_comment
 from bot.intents.catalogue import UNCLEAR, Catalogue, fill
@@ -13,6 +14,7 @@ from bot.intents.copies import for_named_copies
 from bot.intents.deferred_topics import recognise_topic_to_defer
 from bot.intents.fixed_requests import recognise_fixed_request
 from bot.intents.invitations import recognise_guest_by_email, recognise_member_by_email
+from bot.intents.long_requests import MAX_LENGTH, main_clause, without_letter_form
 from bot.intents.named_records import (
     recognise_actions_to_cancel,
     recognise_managed_action,
@@ -38,7 +40,6 @@ from bot.intents.vote_requests import (
     with_whether,
 )
 
-_MAX_LENGTH = 300
 # Only where a request follows it.
 _SALUTATION = re.compile(
     r"^(?:@convenor[,:]?|(?:dear|sehr geehrte|liebe|ch[eè]re?s?|estimad|gentil|beste"
@@ -49,8 +50,9 @@ _SALUTATION = re.compile(
 )
 _THANKS = re.compile(r"(?i)(?<=\?) (?:many )?thank(?:s| you)(?: \w+){,2}\W*$")
 NOT_SUBMITTED = re.compile(
-    r"(?i)(?:who|which clusters?) (?:still )?(?:has|have|did) ?(?:still )?n.?t "
-    r"(?:yet )?(?:submit|share|contribute)\w*"
+    r"(?i)(?:(?:tell|show) me )?(?:who|which clusters?) "
+    r"(?:still )?(?:has|have|did) ?(?:still )?n.?t "
+    r"(?:yet )?(?:(?:submit|share|contribute)\w*|sen[dt](?: in)?(?=.* practi))"
     r"(?: (?:a|any\w*|their|good|best|practices?|yet))*\W*"
 )
 _REMIND = re.compile(
@@ -91,6 +93,8 @@ _SPELLED_REFERENCE = re.compile(
 )
 # "show a4" means action A-4, but "please print the agenda on A4" does not.
 _SHORT_REQUEST = 4
+# Unlike a request that adds a text, these lose nothing without their other clauses.
+_ABOUT_A_RECORD = frozenset({"/action done", "/action cancel", "/meeting move"})
 # Typed without a slash, only these run without confirmation.
 _SAFE_WORDS = frozenset({"help", "list", "mine", "next", "search", "show", "status"})
 
@@ -102,7 +106,7 @@ def recognise(
     comment = _requested_comment(text.strip())
     if comment and "comment" in catalogue.commands.get("/whitepaper", ()):
         return _typed_comment(*comment, catalogue)
-    line = with_references(_limited(text).strip(" ¿¡"))
+    line = with_references(_limited(without_letter_form(text)).strip(" ¿¡"))
     if invocation := _parse_command(line.strip(" .,;:!?"), catalogue):
         return Recognition(
             invocation.line, [Choice(invocation, f"Run {invocation.line}")]
@@ -113,9 +117,21 @@ def recognise(
             return Recognition(UNCLEAR)
         catalogue = catalogue._replace(commands={command: catalogue.commands[command]})
     line = with_whether(_THANKS.sub("", _SALUTATION.sub("", line)))
-    return recognise_fixed_request(line, catalogue) or _recognise_sentence(
+    return recognise_fixed_request(line, catalogue) or _recognise_clauses(
         line, catalogue, context
     )
+
+
+def _recognise_clauses(
+    line: str, catalogue: Catalogue, context: Context | None
+) -> Recognition:
+    """Recognise a sentence; if its background hides a change, only its main clause."""
+    whole = _recognise_sentence(line, catalogue, context)
+    is_clear = whole.is_sure and whole.intent != "/action list"
+    if is_clear or not is_content(line) or main_clause(line) == line:
+        return whole
+    main = _recognise_sentence(main_clause(line), catalogue, context)
+    return main if main.intent in _ABOUT_A_RECORD else whole
 
 
 def _recognise_sentence(
@@ -125,7 +141,7 @@ def _recognise_sentence(
         # The command asks before it sends anything.
         invocation = Invocation("/action", f"remind {chased}")
         return Recognition(invocation.line, [Choice(invocation, "Remind the owners")])
-    if NOT_SUBMITTED.fullmatch(line) and "/sig" in catalogue.commands:
+    if NOT_SUBMITTED.fullmatch(main_clause(line)) and "/sig" in catalogue.commands:
         name = "/sig pending practices"
         return Recognition(name, [choice_for(name, "", catalogue, context)])
     recognition = (
@@ -158,13 +174,13 @@ def _recognise_sentence(
 
 def _limited(text: str) -> str:
     """Limit a request's length without counting its links, as half a link is broken."""
-    line = normalise_line(shorten(text, _MAX_LENGTH * 4))
-    return line[: _MAX_LENGTH + sum(map(len, URL.findall(line)))]
+    line = normalise_line(shorten(text, MAX_LENGTH * 4))
+    return line[: MAX_LENGTH + sum(map(len, URL.findall(line)))]
 
 
 def has_own_text(text: str) -> bool:
     """Whether a message is a request that is long because it has a text for a form."""
-    is_vote = len(text) <= _MAX_LENGTH and VOTE_REQUEST.fullmatch(text)
+    is_vote = len(text) <= MAX_LENGTH and VOTE_REQUEST.fullmatch(text)
     return bool(is_vote or _requested_comment(text))
 
 

@@ -10,6 +10,7 @@ from bot.intents import slots
 from bot.intents.catalogue import Intent
 from bot.intents.context import Context, Slots
 from bot.intents.free_text import SEARCHES, find_free_text
+from bot.intents.long_requests import without_reason
 from bot.intents.meeting_slots import (
     names_several_meetings,
     read_meeting_slots,
@@ -139,11 +140,25 @@ def _reason_to_cancel(line: str, tagged: str) -> str:
     return overlap[0] if overlap and overlap[0] not in tagged else tagged
 
 
+def _without_other_details(intent: Intent, line: str) -> str:
+    """Remove a link or a reason, whose words would be taken for the slots."""
+    if intent.name == "/meeting schedule":
+        return without_join_details(line)
+    if intent.name == "/action assign":
+        return without_reason(line)
+    if intent.name != "/meeting move":
+        return line
+    request = without_reason(line)
+    english = slots.in_english(request)
+    has_target = " to " in english or slots.find_duration(english)
+    return request if has_target and any(map(str.isdigit, english)) else line
+
+
 def _read_slots(
     intent: Intent, line: str, context: Context | None
 ) -> tuple[str, Slots]:
     url = next(iter(slots.URL.findall(line)), "")
-    line = without_join_details(line) if intent.name == "/meeting schedule" else line
+    line = _without_other_details(intent, line)
     references = slots.REFERENCE.findall(line)
     values = {reference[0]: reference for reference in reversed(references)}
     values["url"] = url
@@ -259,7 +274,8 @@ def _simple_slots(intent: Intent, line: str, text: str) -> Slots:
         if f"{{{slot}}}" in intent.line
     }
     if intent.name == "/meeting rsvp":
-        values["reply"] = slots.keyword("reply", line)
+        stated = slots.keyword("reply", without_reason(line))
+        values["reply"] = stated or slots.keyword("reply", line)
         values["replying"] = _REPLIES.get(values["reply"], "")
     elif intent.name == "/practice export" and values["format"] not in {"json", "md"}:
         values["format"] = "csv"

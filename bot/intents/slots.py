@@ -158,6 +158,7 @@ _KEYWORDS = {
 : who whos whom how_many quorum wer wie_viele qui combien quien* cuant* chi ^wie kto
   : ^(am|did|have)_i ^how ^wh?ich ^what(?!_a_) ^why ^did ^welche* ^quels ^quali ^welke
  : ^(is|are|will|does|has)(?=_(?!i_|be_|not_|attend|join|come|miss|skip|it_|try))
+no     : (nobody|no_one)_(\w+_){,2}(replac*|stand_in|instead)
 substitute: instead replac* stand_in substitut* my_place deputy vertr[ei]t* remplac*
 substitute  : represents? (attend|come|join)s?_for_me
 substitute   : (cant|cannot|not)_.+colleague_(\w+_){,2}(will(?!_not)|comes|attends)
@@ -165,13 +166,13 @@ substitute : sustitu* mio_posto sostitu* vervang* mijn_plaats zastap* zastep*
 maybe: maybe perhaps might not_sure probably vielleicht peut-etre quizas? tal_vez forse
 maybe : misschien moze try_to
 no: no(?!_problem) not cant cannot wont unable miss skip decline out off absen* nicht
-no    : dont_count
+no    : dont_(count|think)
 no : nein absage* fehle pas non assente salto niet verhinderd afmelden afwezig af nie
 yes: yes me_(in|up|down) there attend* com(e|ing) join* participat* accept confirm* ja
 yes : dabei komme teil oui viens serai present* si ire voy asistire conmigo saro vengo
 yes  : partecip* conferm* erbij bij kom aanwezig deel mee bede przyjde wezme potwierdzam
 yes   : assist count_on_me (ok|fine|works|good)_for_me is_(ok|fine) register presence
-yes    : be_(\w+_){,2}late
+yes    : be_(\w+_){,2}late will_be_at
 no   : impossible (am|im)_ill sick clash conflict trip travel* holidays? vacation busy
 no  : sorry apolog* excuse* unfortunately leider siento helaas niestety
 """),
@@ -339,7 +340,7 @@ def find_duration(english: str) -> relativedelta | None:
 def find_recurrence(english: str) -> str:
     """Return how a meeting repeats, such as "every 2nd Tuesday"; otherwise nothing."""
     match = _RECURRENCE.search(english)
-    if match is None or not re.search(r"\b(every|recurring|regular)\b", english):
+    if match is None or not re.search(r"\b(every|each|recurring|regular)\b", english):
         return ""
     interval = re.search(
         r"\bevery (?!1 |2 week)(\d+|other(?= month))\w* (week|month)", english

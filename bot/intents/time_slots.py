@@ -36,7 +36,7 @@ _KIND_OF_MEETING = re.compile(
 # Not in "a workshop on Teams licences".
 _ON_PLATFORM = re.compile(
     rf"(?i) (?:on|via|in|over|using) {PLATFORM}"
-    r"(?=$|[,.:;?!]| (?:on|at|every|next|from|for|with)\b)"
+    r"(?=$|[,.:;?!]| (?:on|at|every|next|from|for|with|not|except)\b)"
     rf"| {PLATFORM}(?= (?:meeting|call)s?\b)"
 )
 _JOIN_LINK = re.compile(

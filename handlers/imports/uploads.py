@@ -14,6 +14,7 @@ from bot.documents import open_file
 from bot.domain.common.errors import NotAllowedError
 from bot.domain.common.files.content import ContentKind, ContentSource, require_size
 from bot.domain.common.permissions import Permission
+from bot.intents.long_requests import is_short_paragraph
 from bot.memory import when_queued
 from bot.services import practices
 from bot.services.group import callers, members
@@ -193,7 +194,11 @@ def _dispatch(request: Request, kind: ContentKind, file: SharedFile, text: str) 
 def _ask_for_kind(request: Request) -> None:
     kinds = _allowed_kinds(request)
     sig_id = request.caller.sig.id
-    request.reply(upload_views.content_kind_prompt(kinds, sig_id, source_of(request)))
+    text = request.args.body.get(MESSAGE, {}).get("text") or ""
+    prompt = upload_views.content_kind_prompt(
+        kinds, sig_id, source_of(request), may_be_request=is_short_paragraph(text)
+    )
+    request.reply(prompt)
 
 
 def _allowed_kinds(request: Request) -> list[ContentKind]:

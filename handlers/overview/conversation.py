@@ -13,6 +13,7 @@ from bot.domain.meetings.views import MeetingFilter
 from bot.intents import catalogue, slots, subjects
 from bot.intents.choices import Invocation, Recognition
 from bot.intents.context import Context
+from bot.intents.long_requests import is_long_request
 from bot.intents.recognition import has_own_text, recognise
 from bot.services.group import members
 from bot.services.meetings import queries as meeting_queries
@@ -71,6 +72,7 @@ def bind(on: Router) -> None:
     on.event("message", handler=_on_direct_message)
     groups = (f"{conversation.IN_GROUP}_{index}" for index in range(_MAX_GROUPS))
     on.action(*groups, handler=_on_group_selected, anybody=True)
+    on.action(upload_views.REQUEST, handler=_on_marked_as_request)
 
 
 def _on_direct_message(request: Request) -> None:
@@ -180,8 +182,11 @@ def _on_message(request: Request) -> None:
 def answer(request: Request, text: str) -> None:
     """Answer a request in plain words; an empty one shows the overview."""
     request.args.body["text"] = text
-    words = text.replace(f"<@{request.args.context.bot_user_id}>", " ").strip()
-    _find_group_and_answer(request, words)
+    _find_group_and_answer(request, _without_bot_mention(request, text))
+
+
+def _without_bot_mention(request: Request, text: str) -> str:
+    return text.replace(f"<@{request.args.context.bot_user_id}>", " ").strip()
 
 
 def answer_bare(command: str, request: Request, _: str) -> None:
@@ -201,6 +206,15 @@ def _find_group_and_answer(request: Request, words: str) -> None:
 
 def _on_group_selected(request: Request) -> None:
     _answer_in(request, *buttons.read(request.value))
+
+
+def _on_marked_as_request(request: Request) -> None:
+    """Answer a message that was first taken for pasted material."""
+    sig_id, source = upload_views.read_value(request.value)
+    request = uploads.scope_to(request, sig_id, source)
+    uploads.fetch_own(request)  # refuses someone else's message
+    text = request.args.body[uploads.MESSAGE]["text"]
+    _answer_in(request, sig_id, _without_bot_mention(request, text))
 
 
 def _answer_in(request: Request, sig_id: int, text: str) -> None:
@@ -334,7 +348,7 @@ def _catalogue(request: Request) -> catalogue.Catalogue:
 def _is_content(text: str) -> bool:
     """Whether a message is a long text, a link, a table or a short agenda."""
     plain = decode_slack(MENTION.sub("", text)).strip()
-    if has_own_text(plain):
+    if has_own_text(plain) or is_long_request(plain):
         return False
     rows = [line for line in plain.split("\n") if re.search(r"[\t|;]|,\S", line)]
     is_agenda = re.match(r"(?i)\W*agenda\b.*\n+.+\n+.", plain) is not None

@@ -13,6 +13,7 @@ from templates.common.messages import Post, button, paragraph
 from templates.common.text import plain
 
 OTHER = OTHER_CONTENT
+REQUEST = "content_is_request"
 GROUPS = tuple(f"content_group_{at}" for at in range(20))
 READING_TITLE = "Share a practice"
 READING = "Reading your text…"
@@ -35,7 +36,11 @@ _BUTTON_TEXT = 75
 
 
 def content_kind_prompt(
-    kinds: Sequence[ContentKind], sig_id: int, source: ContentSource
+    kinds: Sequence[ContentKind],
+    sig_id: int,
+    source: ContentSource,
+    *,
+    may_be_request: bool = False,
 ) -> Post:
     """Ask what a file or a text is."""
     choices = (
@@ -43,8 +48,9 @@ def content_kind_prompt(
         for action_id, kind in KINDS.items()
         if kind in kinds
     )
+    asked = [_button("A request", REQUEST, sig_id, source)] if may_be_request else []
     return paragraph(
-        "*What is this?* Choose one and I'll take it from there.", *choices
+        "*What is this?* Choose one and I'll take it from there.", *asked, *choices
     )
 
 

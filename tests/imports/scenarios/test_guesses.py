@@ -80,3 +80,35 @@ def test_practice_reply_says_what_was_left_out(slack, convenor):
 
     reply = reply_with(slack, chair, "This looks like a practice")
     assert "Figures not audited" in reply.text
+
+
+def send(slack, person, text):
+    person.say(slack.workspace.direct_channel(person.id).id, text)
+
+
+def test_wordy_request_is_not_taken_for_pasted_material(slack, convenor):
+    chair = slack.person("UCHAIR")
+
+    send(
+        slack,
+        chair,
+        "Add an action for me to collect the logos of all clusters and send them to "
+        "the designer before the end of February",
+    )
+
+    assert "collect the logos" in reply_with(slack, chair, "Add").text
+
+
+@pytest.mark.extended
+def test_unclear_paragraph_can_be_marked_as_a_request(slack, convenor):
+    chair = slack.person("UCHAIR")
+    send(
+        slack,
+        chair,
+        "Due to a long stay in hospital, and on the advice of my doctor, no reminders "
+        "for me until the end of June",
+    )
+
+    chair.press(reply_with(slack, chair, "What is this?"), "content_is_request")
+
+    assert "30 June" in reply_with(slack, chair, "Pause").text
