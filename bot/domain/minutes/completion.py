@@ -84,9 +84,9 @@ _REPLY = re.compile(
     r"|,? and \w+ (?:is|are) (?:interested|keen|willing)[^.]*"
 )
 _RESPONSES = re.compile(
-    r"(?:,|\.| and(?: that)?|(?:,| and)(?: we)? (?:have|has|got|received)) \w+ "
+    r"(?:(?:,|\.| and(?: that)?|(?:,| and)(?: we)? (?:have|has|got|received)) | \()\w+ "
     r"(?:answers|replies|responses|registrations|entries|views|visits|downloads)"
-    r"(?: have (?:arrived|come in|been received))? so far"
+    r"(?: have (?:arrived|come in|been received))? so far\)?"
 )
 _NO_ANSWER = re.compile(
     r"(?i)[,.;] (?:but )?(?:no (?:answer|reply|response|reaction)s?(?: yet| so far)?"

@@ -111,7 +111,8 @@ def find_reports(
             else report
         )
     reported = [action for action, _ in found]
-    for action, summary in finished_by_summary(passages, actions, key_of):
+    sentences = [[each.text for each in passage] for passage in passages]
+    for action, summary in finished_by_summary(sentences, actions, key_of):
         if action not in reported:
             yield Report(action=action, text=summary, progress=Progress.PROBABLY_DONE)
 

@@ -15,6 +15,7 @@ from bot.domain.minutes.notes.prose import MAX_PARAGRAPH, split_statements
 from bot.domain.minutes.notes.sections import section_of
 from bot.domain.minutes.notes.statuses import STATE
 from bot.domain.minutes.notes.vocabulary import mentions
+from bot.domain.minutes.summaries import is_summary
 from bot.domain.minutes.task_words import is_subject_of, overlaps, stems
 
 _STATUS = (
@@ -26,12 +27,18 @@ _NEXT_ENTRY = re.compile(r"[,;] (?![^()]*\))")
 _TERSE_STATUS = re.compile(
     rf"(?i)(\w+(?: \w+){{0,2}}?) (?:{signals.PAST}|{_CLOSED}|ok|ready|not yet|late"
     rf"|in progress|ongoing|(?:still )?open|(?:by|until) (?:{signals.DAY}))"
+    r"(?: \([^()]+\))?"
 )
 _NEXT_SUBJECT = re.compile(r"(?:,? and|[,;]) (?![^()]*\))")
 _SHARED_STATUS = re.compile(
     rf"(?i)(?:[\w ]{{1,30}}: )?(?P<subjects>[^:]{{1,200}}?) (?:are )?(?:both |all )?"
     rf"(?P<status>{_CLOSED})"
     r"(?:[,.;] the rest (?:is|are) (?:still )?(?:open|ongoing))?\.?"
+)
+_REVIEW_LABEL = re.compile(
+    r"(?i)^(?:follow.?up|status|updates?|recap"
+    r"|(?:review of |open |old |previous |last \w+.s )?action(?:s| points| items)"
+    r"(?: from [\w ]{1,20})?): "
 )
 _ROW_NUMBER = re.compile(r"(?:A-)?[\d.]+")
 _NOUN = re.compile(r"(?i)\b(?:the|an?|our) (\w+)")
@@ -75,7 +82,15 @@ def _read(text: str) -> Iterator[NotesLine]:
             continue
         line = read_row(CARRIED_MARK.sub("", raw))
         if line.text and not line.is_struck:
-            yield replace(line, follows_blank=not above.strip())
+            text = _without_review_label(line.text)
+            yield replace(line, text=text, follows_blank=not above.strip())
+
+
+def _without_review_label(line: str) -> str:
+    """Drop a label such as "Status:", which is not the subject of what follows it."""
+    report = _REVIEW_LABEL.sub("", line)
+    has_subject = report.count(" ") > 1 and not is_summary(line)
+    return report if has_subject else line
 
 
 def _with_details(
@@ -213,7 +228,10 @@ def terse_statuses(text: str, titles: Sequence[str]) -> list[str]:
 def _own_entries(
     line: str, titles: Sequence[str], key_of: Callable[[str], str]
 ) -> list[str]:
-    """Return a line for each status in "Anna: survey done, flyer not yet"."""
+    """Return a line for each status in "survey done, flyer not yet", after any name."""
+    unlabelled = terse_statuses(line, titles)
+    if unlabelled[1:]:
+        return unlabelled
     name, _, text = line.partition(": ")
     entries = terse_statuses(text, titles)
     return [f"{name}: {entry}" for entry in entries] if entries and key_of(name) else []

@@ -6,7 +6,6 @@ from collections.abc import Callable, Iterator, Sequence
 
 from bot.domain.minutes.completion import is_unfinished
 from bot.domain.minutes.drafts import NotesItem
-from bot.domain.minutes.report_passages import Passage
 from bot.domain.minutes.task_results import FINISHED
 from bot.domain.minutes.task_words import is_subject_of
 
@@ -35,7 +34,7 @@ def is_summary(sentence: str) -> bool:
 
 
 def finished_by_summary(
-    passages: Sequence[Passage],
+    passages: Sequence[Sequence[str]],
     actions: Sequence[NotesItem],
     key_of: Callable[[str], str],
 ) -> Iterator[tuple[NotesItem, str]]:
@@ -48,18 +47,18 @@ def finished_by_summary(
 
 
 def _summaries(
-    passages: Sequence[Passage], actions: Sequence[NotesItem]
+    passages: Sequence[Sequence[str]], actions: Sequence[NotesItem]
 ) -> Iterator[re.Match[str]]:
     """Yield the summaries whose only reservations are actions that they name."""
     tasks = [action.outcome.text for action in actions]
     for first, *rest in passages:
-        summary = _ALL_DONE.fullmatch(first.text)
+        summary = _ALL_DONE.fullmatch(first)
         if summary is None:
             continue
         exceptions = _exceptions(summary)
         is_clear = all(any(is_subject_of(e, t) for t in tasks) for e in exceptions)
         # After an exception, a delay is about that action.
-        has_doubt = not exceptions and any(is_unfinished(each.text) for each in rest)
+        has_doubt = not exceptions and any(map(is_unfinished, rest))
         if is_clear and not has_doubt:
             yield summary
 

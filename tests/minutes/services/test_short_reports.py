@@ -285,3 +285,35 @@ def test_request_is_finished_once_it_is_granted(database, line, expected):
     group = after_first_minutes(database, "Action: Anna to ask CEBR for a budget")
 
     assert readings(group, line) == expected
+
+
+@pytest.mark.parametrize(
+    "label", ["Follow-up", "Status", "Open actions", "Action points from last time"]
+)
+@pytest.mark.parametrize(
+    "reports",
+    [
+        "the venue is booked. The survey was sent. No news on the speakers.",
+        "venue is booked, survey was sent, no news on the speakers.",
+    ],
+)
+def test_paragraph_after_a_review_label_is_read_report_by_report(group, label, reports):
+    line = f"{label}: {reports}"
+
+    assert readings(group, line) == {1: "ticked", 2: "ticked"}
+    assert not group.preview(2, OPENING + line).draft.items
+
+
+def test_follow_up_may_begin_with_a_noun_that_looks_like_a_verb(database):
+    group = after_first_minutes(database, "Action: Anna to write the outline")
+    line = "Follow-up: outline is done. Thanks to Anna."
+
+    assert readings(group, line) == {1: "ticked"}
+    assert not group.preview(2, OPENING + line).draft.items
+
+
+@pytest.mark.parametrize("label", ["", "Last month's actions: "])
+def test_terse_statuses_may_share_a_line_without_an_owner(group, label):
+    line = f"{label}venue booked, survey sent (23 answers so far), speakers still open."
+
+    assert readings(group, line) == {1: "ticked", 2: "ticked"}

@@ -150,7 +150,10 @@ def test_decision_without_a_further_task_adds_none(group, decision):
     [
         ("Piet asked Anna to send news by 3 March.", "Anna Send news 3/3"),
         ("The chair asked all clusters to send news by 3 March", "all Send news 3/3"),
-        ("Letter: Piet asked everybody to send news by 3 March", "all Send news 3/3"),
+        (
+            "Letter: Piet asked everybody to send news by 3 March",
+            "all Send news (Letter) 3/3",
+        ),
         ("I asked the members to send news by 3 March.", "all Send news 3/3"),
         (
             "Zora reminded Anna and Piet to send news by 3 March",
@@ -352,11 +355,19 @@ def test_unknown_name_in_a_list_of_actions_is_still_asked_about(group):
         ("Flyer: Piet will print 200 copies", ["Piet Print 200 copies (Flyer)"]),
         ("Flyer - Piet prints 200 copies", ["Piet Print 200 copies (Flyer)"]),
         ("Blog: Anna writes a short text", ["Anna Write a short text (Blog)"]),
-        ("Fair: Anna will book the room", ["Anna Book the room"]),
+        ("Workshop: Anna will book the room", ["Anna Book the room"]),
+        ("Venue: Anna asks two hotels", ["Anna Ask two hotels (Venue)"]),
+        ("Topic: care. Blog - Anna writes a text", ["Anna Write a text (Blog)"]),
+        ("Follow-up: Anna to call the bank", ["Anna Call the bank"]),
         (
             "Speakers: all send one name by 1 March",
             ["all Send one name (Speakers) 1/3"],
         ),
+        ("Registration page: Anna, end of April.", ["Anna Registration page 30/4"]),
+        ("Speaker: Jo Example, 3 May.", []),
+        ("Next meeting: Anna, 9 March", []),
+        ("Presentation: Piet, 9 March", ["Piet Presentation 9/3"]),
+        ("Last update: Anna, 3 February.", []),
         ("Photos: all received by 1 March", []),
         ("Legal check - Piet - now 1 March", []),
     ],

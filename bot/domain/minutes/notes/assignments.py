@@ -24,7 +24,10 @@ _NEW_WITH_OWNERS = re.compile(r"^New(?=: [^()]+ \([A-Z][^()]+\), )")
 _SUBJECT_INITIAL = re.compile(r"\b(?!Th[ie]|It )([A-Z])[a-z]+ (?:will|would|to|agreed)")
 _DEADLINE = "by|before|until|till|deadline|due"
 _BY_NEXT_MEETING = f"(?:{_DEADLINE}|for) (?:the )?next (?:meeting|call|time)"
-_OWNER_AND_DATE = re.compile(r" [\u2013-] [A-ZÀ-Þ][\w /&]{1,40}, \d[^,]{1,20}$")
+_OWNER_AND_DATE = re.compile(
+    r"(?: [\u2013-]|^(?!Next )\w+(?: \w+){0,3}:) [A-ZÀ-Þ][\w /&]{1,40}, "
+    r"(?:\d|end of )[^,]{1,20}$"
+)
 _ONLY_DEADLINE = re.compile(r"(?:(?:Deadline|Due(?: date| by)?)(?: is|:)?|By) (.+?)\.?")
 _DATE_IN_BRACKETS = re.compile(r"\(\d[^()]{1,20}\)\W*$")
 _HEDGE = f"{vocabulary.HEDGE}|can|could|would|(?<!the )(?<!in )may(?= [a-z])|not"

@@ -78,7 +78,7 @@ _DECIDES = any_of(r"""we(?:.re| are) (?:not )?going (?:to|with|for|ahead),
     (?:was|is) (?:elected|appointed)(?: as)?(?: the| our)?
     (?:vice|chair|editor|secretary),
     (?:is|are) fixed, fixed(?=:| at), set at,
-    ^(?:the \w+(?: \w+)?|it) will (?:be|have|take place)""")
+    ^(?:the \w+(?: \w+)?|it|fee|price|title) will (?:be|have|take place)""")
 
 
 def find_task(sentence: str, people: NameRecogniser) -> str:

@@ -18,7 +18,11 @@ from bot.domain.minutes.notes.models import (
 from bot.domain.minutes.notes.motions import is_put_off, result_of
 from bot.domain.minutes.notes.participants.attendees import is_office
 from bot.domain.minutes.notes.people import starts_with_verb
-from bot.domain.minutes.notes.prose import split_statements
+from bot.domain.minutes.notes.prose import (
+    reports_progress,
+    reports_work,
+    split_statements,
+)
 from bot.domain.minutes.notes.vocabulary import pattern
 
 _MARKER = (
@@ -173,7 +177,9 @@ def _marker(text: str, match: re.Match[str], reader: ActionReader) -> _Marker | 
     name = _BEFORE_OWNER.sub("", label)
     if match["weak"] and not start and has_colon and reader.people.is_person(name):
         return _Marker(match, end + len(label) + 1, reader.people.names(name))
-    if _is_ordinary_word(match, word, colon, starts_clause=starts_clause):
+    if _is_ordinary_word(match, word, colon, starts_clause=starts_clause) or _is_review(
+        word, rest, reader
+    ):
         return None
     if colon:
         is_ambiguous = bool(match["short"] or (match["weak"] and match["number"]))
@@ -199,6 +205,14 @@ def _marker(text: str, match: re.Match[str], reader: ActionReader) -> _Marker | 
         ):
             return _Marker(match, end)
     return None
+
+
+def _is_review(word: str, rest: str, reader: ActionReader) -> bool:
+    """Whether a marker is "Follow-up:" before a report on earlier work."""
+    if not word.lower().startswith("follow"):
+        return False
+    first = split_statements(rest.lstrip(": "))[0]
+    return reports_progress(first) or reports_work(first, reader.people)
 
 
 def _is_ordinary_word(

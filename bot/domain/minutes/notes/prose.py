@@ -296,7 +296,9 @@ def begins_with_agreement(sentence: str) -> bool:
 def reports_progress(text: str) -> bool:
     """Whether a list entry such as "the page is live" only says how things stand."""
     is_report = vocabulary.mentions(_PROGRESS, text[:_MAX_SUBJECT])
-    return is_report and not (starts_with_verb(text) or _ASSIGNS.search(text))
+    # The first word of "Outline is done" only looks like a verb.
+    is_instruction = starts_with_verb(text) and not re.match(r"\w+ (?:is|was) ", text)
+    return is_report and not (is_instruction or _ASSIGNS.search(text))
 
 
 def reports_work(text: str, people: NameRecogniser) -> bool:

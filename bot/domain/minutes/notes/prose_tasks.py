@@ -31,6 +31,7 @@ from bot.domain.minutes.notes.models import (
 from bot.domain.minutes.notes.people import (
     NameRecogniser,
     after_topic,
+    is_usual_topic,
     starts_with_verb,
 )
 from bot.domain.minutes.notes.reported_tasks import reported_task
@@ -43,6 +44,7 @@ _PLAIN_HEADING = re.compile(r"(?!AOB|Other|Misc)\w+(?: \w+){0,2}")
 _AGREED = "agreed|decided"
 _NO_TOPIC = (
     f"{vocabulary.ACTION}|{vocabulary.DECISION}|notes?|update|status|next|aob|other"
+    "|topic|follow.up"
 )
 _SUBJECT = re.compile(r"[A-ZÀ-Þ]\w+(?: [A-ZÀ-Þ]\w+)?(?=[ :])")
 _SAME_DATE = re.compile(r",? (?:by |with )?(?:the )?same (?:date|deadline)(?=\W*$)")
@@ -50,6 +52,7 @@ _ARROW = re.compile(r"\w+ (?:[-=]>|→) ")
 _FOR_ALL = re.compile(
     r"(?i)(?:all|every(?:one|body)|each cluster) (\w+?)s? .*\b(?:by|before) "
 )
+_DEFINITE = re.compile(r"\b(?:the|our) (?!next )|\)$")
 _CONDITION = f"^(?:if|unless|in case|{vocabulary.HEDGE})"
 
 
@@ -84,8 +87,9 @@ class ProseTaskCollector:
         people = self._reader.people
         for before, sentence, after in _with_neighbours(line.text):
             topic = (
-                _subject_of(sentence, before, people)
-                or _label_of(line, people)
+                _label_of(sentence, people)
+                or _subject_of(sentence, before, people)
+                or _label_of(line.text, people)
                 or _topic_of(line, previous)
             )
             task = with_next_deadline(sentence, after, self._reader)
@@ -105,7 +109,8 @@ class ProseTaskCollector:
                     task, planned, line, topic, is_commitment=is_commitment
                 )
                 owners = _antecedent(sentence, before, people)
-                self._assigned += firm
+                label = _label_of(sentence, people)
+                self._assigned += [_with_label(each, label) for each in firm]
                 self._guessed += [
                     replace(each, selected=False, owners=each.owners or owners)
                     for each in guessed
@@ -151,7 +156,7 @@ class ProseTaskCollector:
         for action in read_tasks(task, self._reader):
             is_new = self._reader.is_ahead(action) or not is_review
             firm = replace(action, selected=is_new and not action.is_done)
-            self._assigned.append(with_topic(firm, label or topic))
+            self._assigned.append(_with_label(with_topic(firm, label or topic), label))
         return True
 
     def _with_same_date(self, sentence: str) -> str:
@@ -230,7 +235,8 @@ def _with_neighbours(paragraph: str) -> Iterator[tuple[str, str, str]]:
 def _subject_of(sentence: str, before: str, people: NameRecogniser) -> str:
     """Return what "it" means in a task, from the clause or sentence before it."""
     clause, writers_task, _ = sentence.partition(", I")
-    return prose.only_noun(clause if writers_task else before, people)
+    noun = prose.only_noun(clause if writers_task else before, people)
+    return "" if vocabulary.mentions(_NO_TOPIC, noun) else noun
 
 
 def _antecedent(sentence: str, before: str, people: NameRecogniser) -> tuple[str, ...]:
@@ -242,9 +248,19 @@ def _antecedent(sentence: str, before: str, people: NameRecogniser) -> tuple[str
     return (subject[0],) if is_alone and people.are_members(subject[0]) else ()
 
 
-def _label_of(line: NotesLine, people: NameRecogniser) -> str:
+def _with_label(action: ProposedAction, label: str) -> ProposedAction:
+    """Keep the topic of "Venue: Jo gets quotes", unless the task names its own."""
+    has_subject = _DEFINITE.search(action.text) or keywords(label) & keywords(
+        action.text
+    )
+    if has_subject or not is_usual_topic(label):
+        return action
+    return replace(action, text=f"{action.text} ({label})")
+
+
+def _label_of(text: str, people: NameRecogniser) -> str:
     """Return the "Survey" of "Survey: the draft is ready", but no marker."""
-    label = prose.short_label(line.text, people)
+    label = prose.short_label(text, people)
     return "" if vocabulary.mentions(_NO_TOPIC, label) else label
 
 

@@ -83,7 +83,8 @@ def _with_deadline(action: ProposedAction, reader: ActionReader) -> ProposedActi
 
 def with_topic(action: ProposedAction, agenda_item: str) -> ProposedAction:
     """Add the agenda item to a task such as "Submit", which says nothing in a list."""
-    if agenda_item and action.owners and _VAGUE.fullmatch(action.text):
+    is_other = agenda_item not in {"", action.text}
+    if is_other and action.owners and _VAGUE.fullmatch(action.text):
         return replace(action, text=f"{action.text} ({agenda_item})")
     return action
 
