@@ -47,15 +47,15 @@ def without_letter_form(text: str) -> str:
     return _SIGN_OFF.sub("", _GREETING_LINE.sub("", text.strip())).rstrip()
 
 
-def is_short_paragraph(text: str) -> bool:
+def fits_request(text: str) -> bool:
     """Whether a text is short enough to be read as one request."""
-    body = without_letter_form(text)
-    return 0 < len(body) <= MAX_LENGTH and "\n" not in body
+    return 0 < len(without_letter_form(text)) <= MAX_LENGTH
 
 
 def is_long_request(text: str) -> bool:
-    """Whether a short paragraph opens like a request, unlike notes or a practice."""
-    return is_short_paragraph(text) and bool(_OPENING.match(without_letter_form(text)))
+    """Whether each line of a short text opens like a request, unlike those of notes."""
+    lines = filter(None, without_letter_form(text).split("\n"))
+    return fits_request(text) and all(map(_OPENING.match, lines))
 
 
 def without_reason(line: str) -> str:

@@ -14,7 +14,7 @@ from bot.documents import open_file
 from bot.domain.common.errors import NotAllowedError
 from bot.domain.common.files.content import ContentKind, ContentSource, require_size
 from bot.domain.common.permissions import Permission
-from bot.intents.long_requests import is_short_paragraph
+from bot.intents.long_requests import fits_request
 from bot.memory import when_queued
 from bot.services import practices
 from bot.services.group import callers, members
@@ -196,7 +196,7 @@ def _ask_for_kind(request: Request) -> None:
     sig_id = request.caller.sig.id
     text = request.args.body.get(MESSAGE, {}).get("text") or ""
     prompt = upload_views.content_kind_prompt(
-        kinds, sig_id, source_of(request), may_be_request=is_short_paragraph(text)
+        kinds, sig_id, source_of(request), may_be_request=fits_request(text)
     )
     request.reply(prompt)
 

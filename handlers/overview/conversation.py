@@ -13,7 +13,7 @@ from bot.domain.meetings.views import MeetingFilter
 from bot.intents import catalogue, slots, subjects
 from bot.intents.choices import Invocation, Recognition
 from bot.intents.context import Context
-from bot.intents.long_requests import is_long_request
+from bot.intents.long_requests import is_long_request, without_letter_form
 from bot.intents.recognition import has_own_text, recognise
 from bot.services.group import members
 from bot.services.meetings import queries as meeting_queries
@@ -352,4 +352,4 @@ def _is_content(text: str) -> bool:
         return False
     rows = [line for line in plain.split("\n") if re.search(r"[\t|;]|,\S", line)]
     is_agenda = re.match(r"(?i)\W*agenda\b.*\n+.+\n+.", plain) is not None
-    return is_content(plain) or len(rows) > 1 or is_agenda
+    return is_content(without_letter_form(plain)) or len(rows) > 1 or is_agenda

@@ -112,3 +112,12 @@ def test_unclear_paragraph_can_be_marked_as_a_request(slack, convenor):
     chair.press(reply_with(slack, chair, "What is this?"), "content_is_request")
 
     assert "30 June" in reply_with(slack, chair, "Pause").text
+
+
+@pytest.mark.extended
+def test_greeting_and_signature_do_not_make_a_request_long(slack, convenor):
+    chair = slack.person("UCHAIR")
+
+    send(slack, chair, "Hello,\nno reminders until 30 June.\nKind regards\nAda Example")
+
+    assert "30 June" in reply_with(slack, chair, "Pause").text

@@ -44,7 +44,7 @@ _PLAIN_HEADING = re.compile(r"(?!AOB|Other|Misc)\w+(?: \w+){0,2}")
 _AGREED = "agreed|decided"
 _NO_TOPIC = (
     f"{vocabulary.ACTION}|{vocabulary.DECISION}|notes?|update|status|next|aob|other"
-    "|topic|follow.up"
+    "|topic|follow.up|all|everyone"
 )
 _SUBJECT = re.compile(r"[A-ZÀ-Þ]\w+(?: [A-ZÀ-Þ]\w+)?(?=[ :])")
 _SAME_DATE = re.compile(r",? (?:by |with )?(?:the )?same (?:date|deadline)(?=\W*$)")
