@@ -42,7 +42,10 @@ _REMINDER_LEAD = timedelta(days=2)
 # For a short survey, the reminder is sent only in the last third of the period.
 _REMINDER_DIVISOR = 3
 _SHORT_ANSWER = 60
-_UNTIL = re.compile(r"(.+?),? (?:until|by|bis|jusqu'au|hasta el) (.+)", re.IGNORECASE)
+_UNTIL = re.compile(
+    r"(?i)(.+?)(?:[,.]|(?<=\?))?(?:(?<=[,.?]) (?:please )?(?:answers?|reply|replies))?"
+    r" (?:until|by|bis|jusqu'au|hasta el) (.+)"
+)
 # Option values used by the survey modals.
 NAMED = "named"
 PRACTICES = "practices"

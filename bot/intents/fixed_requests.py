@@ -66,7 +66,8 @@ _REQUESTS = (
         asks_first=False,
     ),
     _Request(
-        r"(?:sorry,? )?(?:I|we) (?:have no|(?:do not|don.t) have an?y?) "
+        r"(?:(?:sorry|unfortunately),? )?(?:I|we|our cluster) "
+        r"(?:ha(?:ve|s) no|(?:do not|don.t) have an?y?) "
         r"(?:\w+ )?practi",
         "/sig ask list",
         "Show the surveys",

@@ -10,7 +10,7 @@ _SIGN_OFF = re.compile(
     r"[,.!]?(?:\s{1,3}[A-ZÀ-Þ]\w+(?: [A-ZÀ-Þ]\w+)?)?\Z"
 )
 _COURTESY = (
-    rf"(?:{_GREETING}[^,.!]{{0,20}}[,.!] |(?:sorry|apologies|unfortunately),? "
+    rf"(?:{_GREETING}[^,.!]{{0,20}}[,.!] |(?:sorry|apologies|unfortunately|thanks)[,.!]? "
     r"|(?:I (?:just )?wanted|just) to (?:let you know|say|tell you),? (?:that )?)*"
 )
 # As a noun, such a word begins a title: "Record of the meeting", "Schedule for nurses".
@@ -26,7 +26,7 @@ _ABOUT_THE_SENDER = (
 )
 _ABOUT_THE_GROUP = (
     r"we(?: (?:need|have|want|would like) to| should|(?: are|.re) looking for)\b"
-    r"|we can offer"
+    r"|we can offer|(?:we have|our cluster has) no "
     r"|(?:we meet|our meetings are) (?:on |every )"
     r"|(?:new )?(?:action|task) for|for the (?:\w+ )?agenda"
     r"|the \w+ (?:meeting|call) (?:will|is|has to|needs)"

@@ -1,6 +1,7 @@
 """Tell an agenda's main items from their points and from the text around them."""
 
 import re
+from calendar import month_name
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import pairwise
@@ -34,11 +35,17 @@ _LONE_MARKER = re.compile(
     rf"(?m)^(\d\d?\.?|{SLOT})\n+(?:#+ )?(?!(?i:{AGENDA})\b)(?=[A-Z])"
 )
 _BARE_NUMBER = re.compile(r"(?m)^[ #|]*+(\d\d?)(?= +[A-Z|](?!M\b))")
+_WHICH = f"(?:the )?({'|'.join(month_name[1:])}|next)"
+_LOOSE_TITLE = re.compile(
+    rf"(?im)\A(?:(?:for )?{_WHICH} agenda"
+    rf"|(?:topics|points) for {_WHICH}(?: meeting| call)?):? *$"
+)
 _RUN_IN_POINT = re.compile(r"(?<=\S) ([a-z]\)) ?(?=[A-Z])")
 
 
 def agenda_lines(text: str) -> list[NotesLine]:
     """Return the lines of a normalised text, each with its number as ``label``."""
+    text = _LOOSE_TITLE.sub(r"Agenda for \1\2", text)
     lines: list[NotesLine] = []
     for part in _START.split(_with_usual_marks(text)):
         marker = _NUMBERED.match(part)

@@ -284,3 +284,17 @@ def test_only_a_month_on_its_own_in_the_title_counts(title, is_for_may):
 )
 def test_title_that_only_names_the_meeting_is_not_left_out(title, is_quoted):
     assert bool(read_agenda(f"{title}\n1. Fees\n2. Fair").omitted) is is_quoted
+
+
+@pytest.mark.parametrize(
+    "title", ["For the May agenda:", "May agenda", "Topics for the May meeting:"]
+)
+def test_list_under_a_loose_title_is_that_months_agenda(title):
+    text = f"{title}\n- survey results\n- budget"
+
+    agenda = read_agenda(text)
+
+    assert classify_agenda("", text).kind is ContentKind.AGENDA
+    assert [item.title for item in agenda.items] == ["survey results", "budget"]
+    assert agenda.is_for_month_of(date(2027, 5, 18))
+    assert not agenda.omitted

@@ -37,6 +37,8 @@ REQUESTS = {
     "Hi,\nI can't come on 9 March.\nBest regards,\nBruno": "/meeting rsvp M-3 no",
     "I cannot come in March.\nI am at a fair that week.\n\nI will read the "
     "minutes.": "/meeting rsvp M-3 no",
+    "Unfortunately our cluster has no good practice to share at the moment, we are "
+    "only just starting": "/sig ask list",
     "I can come on 9 February after all, the trade fair was cancelled and I do not "
     "have to travel that week": "/meeting rsvp M-2 yes",
     "I won't be able to join in March, we have an audit that day and nobody can "
