@@ -10,7 +10,8 @@ _SIGN_OFF = re.compile(
     r"[,.!]?(?:\s{1,3}[A-ZÀ-Þ]\w+(?: [A-ZÀ-Þ]\w+)?)?\Z"
 )
 _COURTESY = (
-    rf"(?:{_GREETING}[^,.!]{{0,20}}[,.!] |(?:sorry|apologies|unfortunately|thanks)[,.!]? "
+    rf"(?:{_GREETING}[^,.!]{{0,20}}[,.!] "
+    r"|(?:sorry|apologies|unfortunately|thanks)[,.!]? "
     r"|(?:I (?:just )?wanted|just) to (?:let you know|say|tell you),? (?:that )?)*"
 )
 # As a noun, such a word begins a title: "Record of the meeting", "Schedule for nurses".
@@ -35,6 +36,10 @@ _ABOUT_THE_GROUP = (
 _OPENING = re.compile(
     rf"(?i){_COURTESY}(?:{_INSTRUCTION}|{_ABOUT_THE_SENDER}|{_ABOUT_THE_GROUP})"
 )
+# These introduce notes or a practice, which the other readers keep in full.
+_MATERIAL = re.compile(
+    r"(?i)\bI\b.*(?:\. We (?:agreed|decided)\b|\bshare (?:an?|another|our|this)\b)"
+)
 _LEADING_COURTESY = re.compile(rf"(?i){_COURTESY}(?:I think (?:that )?we should )?")
 _REASON = re.compile(
     r",? (?:because|since|as(?= (?:I|we|s?he) )) [^,.;]*|(?<=after all), [^,.;]*"
@@ -55,7 +60,9 @@ def fits_request(text: str) -> bool:
 def is_long_request(text: str) -> bool:
     """Whether each line of a short text opens like a request, unlike those of notes."""
     lines = filter(None, without_letter_form(text).split("\n"))
-    return fits_request(text) and all(map(_OPENING.match, lines))
+    if not fits_request(text) or _MATERIAL.search(text):
+        return False
+    return all(map(_OPENING.match, lines))
 
 
 def without_reason(line: str) -> str:

@@ -79,9 +79,13 @@ def receive(request: Request, message: Mapping[str, Any] | None = None) -> None:
 def source_of(request: Request) -> ContentSource:
     """Return the location in Slack of the request's file or message."""
     body = request.args.body
-    message = body.get(MESSAGE) or {}
+    source = source_of_message(body.get(MESSAGE) or {})
+    return replace(source, file_id=body.get("file_id", ""))
+
+
+def source_of_message(message: Mapping[str, Any]) -> ContentSource:
+    """Return the location in Slack of a message."""
     return ContentSource(
-        file_id=body.get("file_id", ""),
         channel=message.get("channel", ""),
         ts=message.get("ts", ""),
         thread_ts=message.get("thread_ts", ""),

@@ -37,6 +37,8 @@ from templates.overview import conversation, group_card
 from templates.overview.home import summary
 
 _MAX_GROUPS = 20
+# The key in the request body of a message that may also be notes or a practice.
+_LONG_MESSAGE = "long_message"
 _SHARE = "/practice new"
 _NEW_ACTION = "/action …"
 _COVERING_NOTE = re.compile(r"(?i)\b(?:here|attached|above|this is)\b")
@@ -174,6 +176,8 @@ def _on_message(request: Request) -> None:
         if _is_content(text):
             uploads.receive(scoped, event)
         elif not has_files:
+            if _is_long(decode_slack(text)):
+                body[_LONG_MESSAGE] = event
             answer(scoped, text)
 
     scoped.run_guarded(answer_once)
@@ -241,6 +245,8 @@ def _answer_in(request: Request, sig_id: int, text: str) -> None:
 def _respond(request: Request, recognition: Recognition, text: str) -> None:
     """Run what was asked for, or ask for confirmation or clarification."""
     sig = request.caller.sig
+    message = request.args.body.get(_LONG_MESSAGE)
+    source = uploads.source_of_message(message) if message else None
     _show_action_that_is_taken(request, recognition)
     recognition = offers.screen(request, recognition)
     if invocation := _immediate(request, recognition):
@@ -252,9 +258,10 @@ def _respond(request: Request, recognition: Recognition, text: str) -> None:
             # For this user it opens a form, and only a button press can do that.
             request.reply(conversation.confirmation(sig, recognition.choices[0]))
     elif not recognition.is_sure or recognition.intent == catalogue.OFF_TOPIC:
-        request.reply(conversation.clarification(sig, recognition, text))
+        request.reply(conversation.clarification(sig, recognition, text, source=source))
     elif recognition.choices:
-        request.reply(conversation.confirmation(sig, *recognition.choices[:2]))
+        choices = recognition.choices[:2]
+        request.reply(conversation.confirmation(sig, *choices, source=source))
     elif recognition.intent in {catalogue.GREETING, catalogue.WAITING}:
         request.reply(summary.screen(request.read(home.read, offsets={})))
     else:
@@ -345,6 +352,10 @@ def _catalogue(request: Request) -> catalogue.Catalogue:
     return catalogue.Catalogue(request.listeners.intents, subcommands)
 
 
+def _is_long(text: str) -> bool:
+    return is_content(without_letter_form(text))
+
+
 def _is_content(text: str) -> bool:
     """Whether a message is a long text, a link, a table or a short agenda."""
     plain = decode_slack(MENTION.sub("", text)).strip()
@@ -352,4 +363,4 @@ def _is_content(text: str) -> bool:
         return False
     rows = [line for line in plain.split("\n") if re.search(r"[\t|;]|,\S", line)]
     is_agenda = re.match(r"(?i)\W*agenda\b.*\n+.+\n+.", plain) is not None
-    return is_content(without_letter_form(plain)) or len(rows) > 1 or is_agenda
+    return _is_long(plain) or len(rows) > 1 or is_agenda

@@ -7,6 +7,7 @@ from typing import Any
 from slack_sdk.models.blocks import ButtonElement
 from slack_sdk.models.views import View
 
+from bot.domain.common.files.content import ContentSource
 from bot.domain.common.permissions import Permission, Role, who_may
 from bot.domain.common.text import MENTION, decode_slack
 from bot.domain.common.words import is_query
@@ -20,6 +21,7 @@ from templates.common.messages import Post, button, paragraph
 from templates.common.text import mrkdwn, plain, truncate
 from templates.group.members import member_name
 from templates.group.picker import group_modal
+from templates.imports.uploads import reclassify_button
 
 WHICH = "home_which_group"
 IN_GROUP = "home_in_group"
@@ -103,7 +105,13 @@ def small_talk(sig: Sig, intent: str) -> Post:
     return _with_shortcuts(sig, f"{_ABOUT.format(mrkdwn(sig.name))}\n{_EXAMPLES}")
 
 
-def confirmation(sig: Sig, choice: Choice, alternative: Choice | None = None) -> Post:
+def confirmation(
+    sig: Sig,
+    choice: Choice,
+    alternative: Choice | None = None,
+    *,
+    source: ContentSource | None = None,
+) -> Post:
     """Ask before a request in plain words changes anything."""
     # Mentions are kept, so that Slack shows the person's name.
     parts = MENTION.split(choice.label)
@@ -113,7 +121,7 @@ def confirmation(sig: Sig, choice: Choice, alternative: Choice | None = None) ->
     if choice.unmatched:
         question = f"I can't find a meeting for “{choice.unmatched}”. {question}"
     yes = _choice_button(sig, "Yes", buttons.INTENT_ACTIONS[0], choice)
-    other = buttons.button("Something else", buttons.MORE, sig.id)
+    other = _something_else(sig, source)
     if alternative:
         other = _choice_button(
             sig, alternative.label, buttons.INTENT_ACTIONS[1], alternative
@@ -138,7 +146,13 @@ def referral(
     return paragraph(f"{text}, or propose it for the next meeting's agenda.", propose)
 
 
-def clarification(sig: Sig, recognition: Recognition, request: str) -> Post:
+def clarification(
+    sig: Sig,
+    recognition: Recognition,
+    request: str,
+    *,
+    source: ContentSource | None = None,
+) -> Post:
     """Offer the nearest choices and, if the request may be a topic, a search for it."""
     text = _NOT_UNDERSTOOD[recognition.intent]
     elements = [
@@ -159,8 +173,15 @@ def clarification(sig: Sig, recognition: Recognition, request: str) -> Post:
         search = Choice(Invocation("/sig", f"search {topic}"), label)
         if all(choice.label != label for choice in recognition.choices):
             elements.append(_choice_button(sig, label, buttons.OPEN, search))
-    elements.append(buttons.button("Something else", buttons.MORE, sig.id))
+    elements.append(_something_else(sig, source))
     return Post.of(text, menus.answers(elements))
+
+
+def _something_else(sig: Sig, source: ContentSource | None) -> ButtonElement:
+    """Lead to the menu or, for the ``source`` of a long text, to its other readings."""
+    if source:
+        return reclassify_button(sig.id, source)
+    return buttons.button("Something else", buttons.MORE, sig.id)
 
 
 def _choice_button(

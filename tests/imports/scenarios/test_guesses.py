@@ -5,6 +5,7 @@ import pytest
 
 from bot.domain.common.files.content import ContentKind
 from bot.uploads.classification import classify
+from templates.common.buttons import OTHER_CONTENT
 
 from support.exchange.sample_tables import bytes_of
 
@@ -121,3 +122,19 @@ def test_greeting_and_signature_do_not_make_a_request_long(slack, convenor):
     send(slack, chair, "Hello,\nno reminders until 30 June.\nKind regards\nAda Example")
 
     assert "30 June" in reply_with(slack, chair, "Pause").text
+
+
+@pytest.mark.extended
+def test_practice_that_opens_like_a_request_can_still_be_shared(slack, convenor):
+    chair = slack.person("UCHAIR")
+    text = (
+        "We need to reach nurses, so we send them a weekly text message with one short "
+        "security tip, and phishing clicks went down from 20 to 5 percent."
+    )
+    send(slack, chair, text)
+
+    chair.press(reply_with(slack, chair, "I'm not sure"), OTHER_CONTENT)
+    chair.press(reply_with(slack, chair, "What is this?"), "content_is_practice")
+
+    slack.wait_until(lambda: "phishing clicks" in str(chair.view))
+    assert chair.view["title"]["text"] == "Share a practice"

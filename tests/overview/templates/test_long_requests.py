@@ -96,6 +96,8 @@ def test_later_clause_that_contradicts_the_first_is_not_ignored():
         "Record of the call: we agreed to postpone the survey.",
         "Start-up breakfast: hospitals present their needs every month.",
         "I have the notes here.\nPresent: Anna, Bruno\nBruno sends the flyer.",
+        "I have just met Bruno. We agreed to postpone the survey.",
+        "I would like to share another practice: we give out vouchers. 30 were used.",
         "I have " + "a very long story to tell. " * 12,
     ],
 )
