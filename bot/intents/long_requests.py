@@ -57,6 +57,11 @@ def fits_request(text: str) -> bool:
     return 0 < len(without_letter_form(text)) <= MAX_LENGTH
 
 
+def is_one_sentence(text: str) -> bool:
+    """Whether a text is a single sentence that is short enough to be a request."""
+    return fits_request(text) and not re.search(r"\n|\. [A-Z]", text)
+
+
 def is_long_request(text: str) -> bool:
     """Whether each line of a short text opens like a request, unlike those of notes."""
     lines = filter(None, without_letter_form(text).split("\n"))

@@ -95,6 +95,8 @@ _SPELLED_REFERENCE = re.compile(
 _SHORT_REQUEST = 4
 # Unlike a request that adds a text, these lose nothing without their other clauses.
 _ABOUT_A_RECORD = frozenset({"/action done", "/action cancel", "/meeting move"})
+# Notes and practices are rarely taken for these, as they are for a new record.
+_CLEAR_CHANGES = ("/action done", "/action due", "/meeting rsvp", "/meeting move")
 # Typed without a slash, only these run without confirmation.
 _SAFE_WORDS = frozenset({"help", "list", "mine", "next", "search", "show", "status"})
 
@@ -176,6 +178,12 @@ def _limited(text: str) -> str:
     """Limit a request's length without counting its links, as half a link is broken."""
     line = normalise_line(shorten(text, MAX_LENGTH * 4))
     return line[: MAX_LENGTH + sum(map(len, URL.findall(line)))]
+
+
+def is_clear_change(recognition: Recognition) -> bool:
+    """Whether a sentence changes an action or a meeting that already exists."""
+    is_change = any(choice.invocation.asks_first for choice in recognition.choices)
+    return is_change and recognition.intent in _CLEAR_CHANGES
 
 
 def has_own_text(text: str) -> bool:

@@ -13,8 +13,12 @@ from bot.domain.meetings.views import MeetingFilter
 from bot.intents import catalogue, slots, subjects
 from bot.intents.choices import Invocation, Recognition
 from bot.intents.context import Context
-from bot.intents.long_requests import is_long_request, without_letter_form
-from bot.intents.recognition import has_own_text, recognise
+from bot.intents.long_requests import (
+    is_long_request,
+    is_one_sentence,
+    without_letter_form,
+)
+from bot.intents.recognition import has_own_text, is_clear_change, recognise
 from bot.services.group import members
 from bot.services.meetings import queries as meeting_queries
 from bot.services.overview import home
@@ -122,13 +126,24 @@ def _named_action(text: str, invocation: Invocation) -> str:
 
 
 def _read_sentence(request: Request, command: str, text: str) -> Recognition:
-    try:
-        context = contexts.context_of(
-            replace(request, known_caller=request.caller), text
-        )
-    except ConvenorError:  # they will be asked to join, or which group they mean
-        context = Context(today=request.deps.clock().date())
+    context = _context_if_known(request, text)
     return subjects.recognise_about(command, text, _catalogue(request), context)
+
+
+def _context_if_known(request: Request, text: str) -> Context:
+    try:
+        return contexts.context_of(replace(request, known_caller=request.caller), text)
+    except ConvenorError:  # they will be asked to join, or which group they mean
+        return Context(today=request.deps.clock().date())
+
+
+def _is_clear_request(request: Request, text: str) -> bool:
+    """Whether a long sentence is a request, although it doesn't open like one."""
+    words = _without_bot_mention(request, text)
+    if not is_one_sentence(words):
+        return False
+    context = _context_if_known(request, words)
+    return is_clear_change(recognise(words, _catalogue(request), context))
 
 
 def _reread(request: Request, typed: str, failed: str) -> bool:
@@ -173,7 +188,7 @@ def _on_message(request: Request) -> None:
         has_files = any(each.get("files") for each in slack_input.forwarded(event))
         if has_files:
             scoped.reply(sentence(_FORWARDED_FILES))
-        if _is_content(text):
+        if _is_content(text) and not _is_clear_request(scoped, text):
             uploads.receive(scoped, event)
         elif not has_files:
             if _is_long(decode_slack(text)):

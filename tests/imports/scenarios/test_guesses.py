@@ -138,3 +138,20 @@ def test_practice_that_opens_like_a_request_can_still_be_shared(slack, convenor)
 
     slack.wait_until(lambda: "phishing clicks" in str(chair.view))
     assert chair.view["title"]["text"] == "Share a practice"
+
+
+@pytest.mark.extended
+def test_one_sentence_about_an_open_action_needs_no_question(slack, convenor):
+    chair = slack.person("UCHAIR")
+    send(slack, chair, "Add an action for me to book the venue")
+    chair.press(reply_with(slack, chair, "Is this right?"), "Save")
+    reply_with(slack, chair, "A-1")
+
+    send(
+        slack,
+        chair,
+        "Both hotels have now sent us their offers and the venue is booked, with lunch "
+        "included in the price",
+    )
+
+    assert "A-1" in reply_with(slack, chair, "as done?").text

@@ -9,7 +9,7 @@ from bot.features.registry import HELP, INTENTS
 from bot.intents.catalogue import Catalogue
 from bot.intents.context import Context
 from bot.intents.long_requests import is_long_request
-from bot.intents.recognition import recognise
+from bot.intents.recognition import is_clear_change, recognise
 
 from support.meetings.factories_meetings import make_meeting
 
@@ -109,3 +109,16 @@ def test_first_line_that_asks_for_something_is_no_greeting():
     found = recognise("hi, my actions\nthanks", CATALOGUE, CONTEXT)
 
     assert found.intent == "/action mine"
+
+
+@pytest.mark.parametrize(
+    ("text", "is_request"),
+    [
+        ("Due to a clash with our board I am not able to attend on 9 March", True),
+        ("The questions for the survey need more time, until 5 March", True),
+        ("We met and agreed that the white paper will be in English only", False),
+        ("We stopped sending paper letters and moved all reminders to texts", False),
+    ],
+)
+def test_other_opening_is_a_request_only_if_it_changes_a_record(text, is_request):
+    assert is_clear_change(recognise(text, CATALOGUE, CONTEXT)) is is_request
