@@ -168,7 +168,7 @@ def _contents(draft: PaperDraft) -> str:
     practices = count(counts.practices, "practice") + (
         origin if counts.countries else ""
     )
-    return with_recommendations(practices, counts.recommendations)
+    return with_recommendations(practices, counts.recommendations, separator=" and ")
 
 
 def draft_failed(sentence: str) -> Post:
