@@ -30,7 +30,9 @@ _AS_NOUN = (
 )
 _LABEL = re.compile(r"(\w+(?: \w+){1,3}): ")
 _SUBJECT = re.compile(r"the (\w+(?: \w+){0,2}?) (?:is|are|was|were|has|have) ")
-_SUBJECT_OF_STATE = re.compile(r"(\w+(?: \w+){0,3}?)(?:(?::| -) \w+\W*$| will be )")
+_SUBJECT_OF_STATE = re.compile(
+    r"(\w+(?: \w+){0,3}?)(?:(?::| -) \w+\W*$| (?i:ok)\W*$| will be )"
+)
 
 
 def assign(

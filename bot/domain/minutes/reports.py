@@ -21,7 +21,7 @@ from bot.domain.minutes.notes.vocabulary import mentions
 from bot.domain.minutes.report_items import continues_task, verb_of
 from bot.domain.minutes.report_matching import assign, evidence_for
 from bot.domain.minutes.report_passages import Passage, Sentence, read_passages
-from bot.domain.minutes.summaries import finished_by_summary, is_summary
+from bot.domain.minutes.summaries import finished_by_summary
 from bot.domain.minutes.task_words import stems
 
 _APPROVED = "approved|adopted|accepted|confirmed|agreed|ok"
@@ -97,8 +97,7 @@ def find_reports(
     Unless it ``reads_numbers``, "A-2" may be the secretariat's number for any action.
     """
     passages = read_passages(text, actions, items, key_of, reads_numbers=reads_numbers)
-    specific = [each for each in passages if not is_summary(each[0].text)]
-    found = assign(specific, actions)
+    found = assign(passages, actions)
     starts = [passage[0] for _, passage in found]
     for action, (first, *rest) in found:
         own = [first, *takewhile(lambda each: each not in starts, rest)]

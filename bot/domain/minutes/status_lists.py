@@ -3,7 +3,7 @@
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
-from itertools import chain, filterfalse, pairwise, takewhile
+from itertools import chain, filterfalse, groupby, pairwise, takewhile
 
 from bot.domain.minutes.citations import cites_number, find_citation, has_other_subject
 from bot.domain.minutes.completion import is_unfinished, states_progress
@@ -36,10 +36,13 @@ _SHARED_STATUS = re.compile(
     r"(?:[,.;] the rest (?:is|are) (?:still )?(?:open|ongoing))?\.?"
 )
 _REVIEW_LABEL = re.compile(
-    r"(?i)^(?:follow.?up|status|updates?|recap"
+    r"(?i)^(?:follow.?up|status|updates?|recap|progress|old business"
+    r"|(?:previous|last) meeting"
     r"|(?:review of |open |old |previous |last \w+.s )?action(?:s| points| items)"
-    r"(?: from [\w ]{1,20})?): "
+    r"(?: from [\w ]{1,20})?)(?::| -) "
 )
+_NEXT_LIST = re.compile(r"\w+(?: \w+)?: ")
+_REGARDING = re.compile(r"(?:^|(?<=\. ))Re:? (\w)(?=\w*(?: \w+){0,2}: )")
 _ROW_NUMBER = re.compile(r"(?:A-)?[\d.]+")
 _NOUN = re.compile(r"(?i)\b(?:the|an?|our) (\w+)")
 _MAX_POINTS = 20
@@ -71,7 +74,7 @@ def report_lines(
         elif shared := _shared_status(line.text, titles):
             yield from shared
         else:
-            yield from _own_entries(line.text, titles, key_of) or _entries(line.text)
+            yield from _split_lists(line.text, titles, key_of)
 
 
 def _read(text: str) -> Iterator[NotesLine]:
@@ -82,7 +85,8 @@ def _read(text: str) -> Iterator[NotesLine]:
             continue
         line = read_row(CARRIED_MARK.sub("", raw))
         if line.text and not line.is_struck:
-            text = _without_review_label(line.text)
+            text = _REGARDING.sub(lambda label: label[1].upper(), line.text)
+            text = _without_review_label(text)
             yield replace(line, text=text, follows_blank=not above.strip())
 
 
@@ -225,24 +229,46 @@ def terse_statuses(text: str, titles: Sequence[str]) -> list[str]:
     return entries if is_list else []
 
 
-def _own_entries(
+def _split_lists(
     line: str, titles: Sequence[str], key_of: Callable[[str], str]
+) -> Iterator[str]:
+    """Yield a line for each entry of a paragraph's lists, and the text between them."""
+    sentences = split_statements(line)
+    lists = [
+        _terse_entries(each, titles, key_of) or _entries(each, following)
+        for each, following in pairwise([*sentences, ""])
+    ]
+    if not any(lists):
+        yield line
+        return
+    pairs = zip(sentences, lists, strict=True)
+    for is_list, run in groupby(pairs, key=lambda pair: bool(pair[1])):
+        if is_list:
+            yield from (entry for _, entries in run for entry in entries)
+        else:
+            yield " ".join(sentence for sentence, _ in run)
+
+
+def _terse_entries(
+    sentence: str, titles: Sequence[str], key_of: Callable[[str], str]
 ) -> list[str]:
-    """Return a line for each status in "survey done, flyer not yet", after any name."""
-    unlabelled = terse_statuses(line, titles)
-    if unlabelled[1:]:
-        return unlabelled
-    name, _, text = line.partition(": ")
-    entries = terse_statuses(text, titles)
-    return [f"{name}: {entry}" for entry in entries] if entries and key_of(name) else []
+    """Split "survey done, flyer not yet", which may follow a member's name."""
+    name, _, text = sentence.partition(": ")
+    if text and key_of(name):
+        return [f"{name}: {entry}" for entry in terse_statuses(text, titles)]
+    entries = _NEXT_ENTRY.split(sentence.removesuffix("."))
+    matches = [*map(_TERSE_STATUS.fullmatch, entries)]
+    named = [each for each in matches if each and _names_any(each[1], titles)]
+    return entries if all(matches) and named[1:] else []
 
 
-def _entries(line: str) -> list[str]:
-    """Split "Done: survey, flyer" into its entries; return any other line as it is."""
-    label, _, entries = line.partition(": ")
+def _entries(sentence: str, following: str) -> list[str]:
+    """Split "Done: survey, flyer", unless the next sentence may go on about them."""
+    label, _, entries = sentence.partition(": ")
     is_list = _is_status(label) and mentions(_CLOSED, label)
-    if not is_list or is_unfinished(entries) or split_statements(entries)[1:]:
-        return [line]
+    is_last = not following or _NEXT_LIST.match(following)
+    if not (is_list and is_last) or is_unfinished(entries):
+        return []
     return [_with_status(entry, label) for entry in _NEXT_ENTRY.split(entries)]
 
 

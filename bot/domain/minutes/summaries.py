@@ -10,12 +10,13 @@ from bot.domain.minutes.task_results import FINISHED
 from bot.domain.minutes.task_words import is_subject_of
 
 _MONTH = "|".join(month_name[1:])
+_SINCE = rf" (?:from|of) (?:the )?(?:last \w+|{_MONTH})(?: meeting)?"
 _ACTIONS = (
-    r"(?:two |three |open |other |old |previous )?(?:action|task)s?(?: points| items)?"
-    rf"(?: (?:from|of) (?:the )?(?:last \w+|{_MONTH})(?: meeting)?)?"
+    r"(?:two |three |open |other |old |previous )?(?:action|task|to-?do)s?"
+    rf"(?: points| items)?(?:{_SINCE})?"
 )
-_EVERYTHING = f"(?:all|everything) (?:is |are )?{FINISHED}"
-_EXCEPT = "(?:except(?: for)?|apart from)"
+_EVERYTHING = f"(?:all|everything)(?:{_SINCE})? (?:is |are )?{FINISHED}"
+_EXCEPT = r"(?:except(?: for)?|apart from|only(?=.* (?:open|missing)\W*$))"
 _ALL_DONE = re.compile(
     r"(?i)(?:(?:[\w ]+: )?"
     r"(?:(?:all (?:the )?|(?:all |both )?(?:of )?(?:(?P<my>my)|(?P<of>\w+)['\u2019]s) )"
@@ -23,7 +24,8 @@ _ALL_DONE = re.compile(
     rf"|(?P<by>\w+) (?:ha(?:s|ve) )?{FINISHED} (?:all|both) (?:of )?"
     rf"(?:his|her|my) {_ACTIONS})"
     rf"|(?:review of )?{_ACTIONS}(?::| -) {_EVERYTHING}|{_EVERYTHING}(?=,? {_EXCEPT}))"
-    rf"(?:,? {_EXCEPT} (?P<exceptions>[\w ,-]+?))?\W*"
+    rf"(?:,? {_EXCEPT} (?P<exceptions>[\w ,-]+?)"
+    r"(?: (?:is|are) (?:still )?(?:open|missing)|, which [^.]+)?)?\W*"
 )
 _NEXT_EXCEPTION = re.compile(",? and |, ")
 

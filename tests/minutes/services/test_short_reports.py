@@ -53,6 +53,7 @@ def test_plain_result_is_ticked(group, line, number):
 def test_other_outcome_of_the_object_is_suggested(group):
     assert readings(group, "venue - ok") == {1: "suggested"}
     assert readings(group, "Venue: OK") == {1: "suggested"}
+    assert readings(group, "venue OK, survey not yet") == {1: "suggested"}
 
 
 @pytest.mark.parametrize(
@@ -317,3 +318,38 @@ def test_terse_statuses_may_share_a_line_without_an_owner(group, label):
     line = f"{label}venue booked, survey sent (23 answers so far), speakers still open."
 
     assert readings(group, line) == {1: "ticked", 2: "ticked"}
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "Done: venue, survey. Open: speakers. New: Anna orders the lunch by 20 March.",
+        "Previous meeting: minutes approved, venue booked, survey sent. No speakers.",
+        "Re venue: booked. Re survey: sent on Monday. Re speakers: not yet.",
+    ],
+)
+def test_list_of_statuses_may_be_part_of_a_paragraph(group, line):
+    assert readings(group, line) == {1: "ticked", 2: "ticked"}
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "Not yet: venue booked, survey sent.",
+        "Goal for March: venue booked, survey sent.",
+        "Done: venue, survey. Both still need a signature.",
+    ],
+)
+def test_qualified_list_of_statuses_ticks_nothing(group, line):
+    assert "ticked" not in readings(group, line).values()
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "To-dos from January: all done, only venue and speakers are still open.",
+        "Everything from last time is done except venue and speakers, which are late.",
+    ],
+)
+def test_exceptions_to_a_summary_may_have_their_own_status(group, line):
+    assert readings(group, line) == {2: "suggested", 3: "suggested"}

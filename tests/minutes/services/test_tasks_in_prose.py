@@ -335,6 +335,11 @@ def test_verb_in_the_present_tense_is_repeated_in_a_list_of_actions(group):
         ("Website: update the members page", ["Website: update the members page"]),
         ("logo: send to the printer", ["logo: send to the printer"]),
         ("Anna flyer, Piet budget by 1 March", ["Anna Flyer", "Piet Budget 1/3"]),
+        ("flyer - Anna, logos - all", ["Anna Flyer", "all Logos"]),
+        (
+            "Piet will draft the text, and everybody sends a logo by 1 March",
+            ["Piet Draft the text", "all Send a logo 1/3"],
+        ),
         ("Flyer: Anna thinks it is too long", []),
         ("Budget: 500 EUR for catering", []),
     ],

@@ -40,7 +40,7 @@ _NUMBERING = re.compile(
 )
 _CLAUSE_END = re.compile(
     r"(?:;|(?<=[\w)]{2})(?<!\b[DM]r)\.|(?<=\d)\.|(?P<weak>,? and|,))"
-    r" (?=[A-ZÀ-Þ@\[]|(?:all|everyone|me)\b|(?<=\)[,;] ))"
+    r" (?=[A-ZÀ-Þ@\[]|(?:all|every(?:one|body)|me)\b|(?<=\)[,;] ))"
 )
 _NEXT_STEP = re.compile(r"(?:[,;](?: and)?| and)(?: then| also)? ")
 MONTH_OF_EVENT = re.compile(

@@ -21,6 +21,7 @@ _OWNER_AND_TOPIC = re.compile(
     r"(?P<owner>\w+(?: (?:and|[+&]) \w+)?) "
     r"(?P<task>(?P<noun>[a-z]+)(?: (?:by|until) [\w ./]+)?)\.?"
 )
+_TOPIC_AND_OWNER = re.compile(r"(?P<task>(?P<noun>[a-z]+)) [-\u2013] (?P<owner>\w+)\.?")
 
 
 def with_listed_owner(
@@ -51,14 +52,16 @@ def with_listed_owner(
 
 
 def with_owner_labels(text: str, people: NameRecogniser) -> str:
-    """Rewrite "Anna flyer, Piet budget" as "Anna: flyer; Piet: budget"."""
-    entries = [_OWNER_AND_TOPIC.fullmatch(each) for each in _NEXT_ENTRY.split(text)]
-    labelled = [
-        f"{entry['owner']}: {entry['task']}"
-        for entry in entries
-        if entry and is_usual_topic(entry["noun"]) and people.is_person(entry["owner"])
-    ]
-    return "; ".join(labelled) if len(labelled) == len(entries) else text
+    """Rewrite "Anna flyer, budget - Piet" as "Anna: flyer; Piet: budget"."""
+    entries = [_with_owner_label(each, people) for each in _NEXT_ENTRY.split(text)]
+    return "; ".join(entries) if all(entries) else text
+
+
+def _with_owner_label(entry: str, people: NameRecogniser) -> str:
+    match = _OWNER_AND_TOPIC.fullmatch(entry) or _TOPIC_AND_OWNER.fullmatch(entry)
+    if match and is_usual_topic(match["noun"]) and people.is_person(match["owner"]):
+        return f"{match['owner']}: {match['task']}"
+    return ""
 
 
 def _has_topic(tasks: Sequence[str]) -> bool:
