@@ -37,7 +37,8 @@ SEARCHES = {
 # The sentences around a question can hide its topic from the tagger.
 _QUESTION = re.compile(r"([^.!?]+)\?")
 AGENDA_TOPIC = re.compile(
-    r"\b(?:put|add) (?!(?:it|this|that|an?|one|some\w*) )([^\d,:]+?)"
+    r"\b(?:put|add) (?!(?:it|this|that|an?|one|some\w*) )"
+    r"((?:(?:[^\d,:]+, ){1,5}(?=[^,]* and ))?[^\d,:]+?)"
     rf" (?:on|onto|to) (?:the )?(?:(?:next|{'|'.join(slots.MONTHS)}) )?agenda\b",
     re.IGNORECASE,
 )

@@ -15,7 +15,7 @@ _COURTESY = (
     r"|(?:I (?:just )?wanted|just) to (?:let you know|say|tell you),? (?:that )?)*"
 )
 # As a noun, such a word begins a title: "Record of the meeting", "Schedule for nurses".
-_INSTRUCTION = (
+INSTRUCTION = (
     "(?:add|ask|assign|cancel|change|create|delete|drop|extend|find|give|invite|mark"
     "|move|organi[sz]e|postpone|propose|put|record|remind|remove|reschedule|schedule"
     "|send|set up|show|start|tell|update|withdraw|let.s) (?!of |for |from |on )"
@@ -34,7 +34,7 @@ _ABOUT_THE_GROUP = (
     r"|there(?: is|.s) an? (?:mistake|error|typo)"
 )
 _OPENING = re.compile(
-    rf"(?i){_COURTESY}(?:{_INSTRUCTION}|{_ABOUT_THE_SENDER}|{_ABOUT_THE_GROUP})"
+    rf"(?i){_COURTESY}(?:{INSTRUCTION}|{_ABOUT_THE_SENDER}|{_ABOUT_THE_GROUP})"
 )
 # These introduce notes or a practice, which the other readers keep in full.
 _MATERIAL = re.compile(

@@ -28,7 +28,7 @@ _RECENT = timedelta(days=180)
 # In these a date does not say which meeting is meant.
 _UNDATED = ("/meeting calendar", "/meeting start", "/meeting end", "/action list")
 _TARGET = re.compile(r"\b(?:to|until|auf|au|al?|naar|na|para)(?: (?:den|el|the))? $")
-_CONJUNCTION = re.compile(r",? (?:and|n?or|&) (?:[io]n )?")
+_CONJUNCTION = re.compile(r",? (?:and|n?or|&|but not) (?:[io]n )?")
 _NEW_PLACE = re.compile(
     rf"{MEETING} (?:is|will be|takes place|will take place)(?: now| held)? "
     r"(?:(?:in person,? )?(?P<place>in (?P<town>[A-ZÀ-Þ][\w-]+)[^.?]*)|online)[.!]?"

@@ -18,8 +18,10 @@ _DROPPED = re.compile(
     r"|\bwe (?:don.?t|do not|no longer) need\b"
 )
 _PROMISED = re.compile(r"(?i)(?:\bwill|['\u2019]ll)\b")
-_HANDOVER = re.compile(
-    r"(?i:can|could|maybe) (<@[^>]+>|[A-Z]\w+(?: [A-Z]\w+)?) (?:can )?(?:take|do)\b"
+_NEW_OWNER = r"(<@[^>]+>|[A-Z]\w+(?: [A-Z]\w+)?)"
+_HANDOVER = re.compile(rf"(?i:can|could|maybe) {_NEW_OWNER} (?:can )?(?:take|do)\b")
+_GIVE_TO = re.compile(
+    rf"(?i:(?:please )?(?:give|assign|hand over) (?:the|my) \w+ to) {_NEW_OWNER}\W*$"
 )
 _OWN_DEADLINE = re.compile(
     r"(?i)(?:when|what)\b(?=.*\bmy\b).*\b(?:due|deadline)\b|(?:until|till|by) when\b"
@@ -80,7 +82,7 @@ def read_report(
     is_other = any(word.lower() not in known for word in subjects)
     if refs and _OWN_DEADLINE.match(line):
         return Report(_SHOW, refs)
-    if refs and (handover := _HANDOVER.search(line)):
+    if refs and (handover := _HANDOVER.search(line) or _GIVE_TO.match(line)):
         return Report("/action assign", refs, handover[1])
     if not titles or is_other or _QUESTION.match(line):
         return None

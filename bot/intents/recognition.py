@@ -79,7 +79,7 @@ _PROMISE = re.compile(
 )
 _ASSIGNMENT = re.compile(
     r"(?P<asked>[Aa]sk )?(?P<owner>[A-Z]\w+)(?: [A-Z]\w+)? "
-    r"(?(asked)to|(?:will|should|is going to) (?:write|draft)) [^?]+"
+    r"(?(asked)to|(?:to|will|should|is going to) (?:write|draft)) [^?]+"
 )
 _FOR_EVERY_CLUSTER = re.compile(
     r"(?i)(?:(?:all|each|every) clusters?|every(?:one|body)) to [a-z]+ [^?]+"

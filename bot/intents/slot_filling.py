@@ -51,6 +51,10 @@ _DIRECTORIES = ("/sig members", "/sig clusters", "/sig clusters show")
 _NON_VOTERS = re.compile(
     r"\bwho (?:still )?(?:did|has|have) ?n.?t\b\D*$", re.IGNORECASE
 )
+# A later sentence about who is away has dates too, but not the new one.
+_REMARK = re.compile(
+    r"(?<=[a-z0-9][.,]) [^.,]*\b(?:away|busy|holiday|clash\w*|can(?:not|.t))\b[^.,]*"
+)
 _NOTE_IT = re.compile(r"\b(?:note|log|record) (?:it|this|that)\b", re.IGNORECASE)
 _COMMENT_WORD = (
     r"(?<!the )\b(?:[ck]omm?ent|feedback|remar[kq]|note|opinion|observation|wording"
@@ -148,7 +152,7 @@ def _without_other_details(intent: Intent, line: str) -> str:
         return without_reason(line)
     if intent.name != "/meeting move":
         return line
-    request = without_reason(line)
+    request = without_reason(_REMARK.sub("", line))
     english = slots.in_english(request)
     has_target = " to " in english or slots.find_duration(english)
     return request if has_target and any(map(str.isdigit, english)) else line

@@ -172,7 +172,7 @@ yes: yes me_(in|up|down) there attend* com(e|ing) join* participat* accept confi
 yes : dabei komme teil oui viens serai present* si ire voy asistire conmigo saro vengo
 yes  : partecip* conferm* erbij bij kom aanwezig deel mee bede przyjde wezme potwierdzam
 yes   : assist count_on_me (ok|fine|works|good)_for_me is_(ok|fine) register presence
-yes    : be_(\w+_){,2}late will_be_at
+yes    : be_(\w+_){,2}late (will|ill)_be_at
 no   : impossible (am|im)_ill sick clash conflict trip travel* holidays? vacation busy
 no  : sorry apolog* excuse* unfortunately leider siento helaas niestety
 """),

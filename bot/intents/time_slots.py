@@ -190,7 +190,8 @@ def _proposed_times(english: str, context: Context | None) -> str:
         joined = [i for i, gap in enumerate(gaps) if _BETWEEN_OPTIONS.fullmatch(gap)]
         time = slots.find_time(english)
         is_choice = any(" or " in gaps[index] for index in joined)
-        if not (is_choice or (time and "between " not in english)):
+        is_exact = time or all(re.search(r"\d", day[0]) for day in days)
+        if not (is_choice or (is_exact and "between " not in english)):
             return ""
         days = [day for i, day in enumerate(days) if i in joined or i - 1 in joined]
         times = [time] * len(days)

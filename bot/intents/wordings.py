@@ -23,6 +23,7 @@ _REMIND_OTHERS = re.compile(
 _UNFINISHED = re.compile(
     r"(?i)(?:\b(?:half|almost|nearly|partly|partially|not)|n['\u2019]t)[ -]"
     r"(?:\w+ )?(?:done|finished|completed?|ready)\b"
+    r"|\b(?:ha(?:ve|s) to|needs? to|must) (?:finish|complete)\b"
 )
 _TEMPLATE = re.compile(
     r"(?i)\b(?:form|file|doc|document) (?:for|to) (?:tak|writ|fill)\w+ "
@@ -77,7 +78,7 @@ _PUT_IN_CLUSTER = re.compile(
 # As a noun, "draft" asks for the file.
 _DRAFT_THE_PAPER = re.compile(
     r"(?i)(?:(?:can|could) you |let.s )?(?:please )?(?:re)?draft (?:the|our|a) "
-    r"(?:white ?)?paper(?:,? (?:now|again|please))*\W*"
+    r"(?:white ?)?paper(?:,? (?:now|again|please))*(?: and send .*)?\W*"
 )
 _EDIT_IN_WORD = re.compile(
     r"(?i)[^.,]*\bedit (?:the|our) (?:white ?)?(?:paper|draft) in Word\W*"
@@ -102,9 +103,15 @@ _SOMEONES_ACTIONS = re.compile(
     r"(?:(?:open|left|outstanding|pending) for (?:<@\S+>|[A-Z]\w+(?: [A-Z]\w+)?)"
     r"|on [A-Z]\w+.s (?:list|plate))\??"
 )
+# The task's own words may sound like another request.
+_ACTION_FOR_SOMEONE = re.compile(
+    r"(?i:(?:please )?(?:add|create|new) (?:an? )?(?:new )?(?:action|task)(?: item)?) "
+    r"for (?:me|[A-Z<]\S+)(?:,? (?:and )?[A-Z<]\S+){,3} to [a-z]"
+)
 # Wordings that settle the intent without the classifier. The first that matches wins.
 _WORDINGS: Mapping[str, Callable[[str], object]] = {
     "/decision …": VOTE_REQUEST.fullmatch,
+    "/action …": _ACTION_FOR_SOMEONE.match,
     "/action cancel": REASON_THEN_CANCEL.fullmatch,
     "/action take": _TAKE_OVER.match,
     "/sig privacy": _DELETE_MY_DATA.search,

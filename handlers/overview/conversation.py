@@ -2,6 +2,7 @@
 
 import re
 from dataclasses import replace
+from functools import partial
 from typing import Any
 
 from bot.domain.common.errors import ConvenorError, UnavailableError
@@ -12,8 +13,10 @@ from bot.domain.common.text import MENTION, decode_slack
 from bot.domain.meetings.views import MeetingFilter
 from bot.intents import catalogue, slots, subjects
 from bot.intents.choices import Invocation, Recognition
+from bot.intents.compound_requests import has_reply_to_meeting, split_requests
 from bot.intents.context import Context
 from bot.intents.long_requests import (
+    fits_request,
     is_long_request,
     is_one_sentence,
     without_letter_form,
@@ -138,12 +141,17 @@ def _context_if_known(request: Request, text: str) -> Context:
 
 
 def _is_clear_request(request: Request, text: str) -> bool:
-    """Whether a long sentence is a request, although it doesn't open like one."""
+    """Whether a long message is a request, although it doesn't open like one."""
     words = _without_bot_mention(request, text)
-    if not is_one_sentence(words):
+    if not fits_request(words):
         return False
+    intents = _catalogue(request)
     context = _context_if_known(request, words)
-    return is_clear_change(recognise(words, _catalogue(request), context))
+    if has_reply_to_meeting(split_requests(words, intents, context)):
+        return True
+    return is_one_sentence(words) and is_clear_change(
+        recognise(words, intents, context)
+    )
 
 
 def _reread(request: Request, typed: str, failed: str) -> bool:
@@ -249,9 +257,14 @@ def _answer_in(request: Request, sig_id: int, text: str) -> None:
     if text in _SUBJECTS:
         _show_subject(request, text)
         return
-    text, recognition = _recognise(request, text)
+    for words, recognition in _recognise(request, text):
+        # Guarded, so that one refusal doesn't stop the other requests.
+        request.run_guarded(partial(_answer_one, request, words, recognition))
+
+
+def _answer_one(request: Request, text: str, recognition: Recognition) -> None:
     needed = _FOR_THE_CHAIR.get(recognition.intent)
-    if needed and not caller.may(request.deps.clock, needed):
+    if needed and not request.caller.may(request.deps.clock, needed):
         _refer_to_chair(request, needed, text)
     else:
         _respond(request, recognition, text)
@@ -309,14 +322,17 @@ def _is_outsiders_privacy_request(request: Request, sig_id: int, text: str) -> b
     return found.is_sure and found.intent == "/sig privacy"
 
 
-def _recognise(request: Request, text: str) -> tuple[str, Recognition]:
-    """Return a request's words and meaning; "/meeting: …" names its subject."""
+def _recognise(request: Request, text: str) -> list[tuple[str, Recognition]]:
+    """Return each request's words and meaning; "/meeting: …" names its subject."""
     intents = _catalogue(request)
-    context = contexts.context_of(request, text) if text else None
+    if not text:
+        return [(text, recognise(text, intents))]
+    context = contexts.context_of(request, text)
     command, _, words = text.partition(": ")
-    if context and words and command in intents.commands:
-        return words, subjects.recognise_about(command, words, intents, context)
-    return text, recognise(text, intents, context)
+    if words and command in intents.commands:
+        return [(words, subjects.recognise_about(command, words, intents, context))]
+    parts = split_requests(text, intents, context)
+    return [(part, recognise(part, intents, context)) for part in parts]
 
 
 def _accompanied_upload(

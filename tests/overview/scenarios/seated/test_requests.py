@@ -377,3 +377,52 @@ def test_poll_has_the_times_that_were_proposed(chair):
     form = chair.form("propose 3 slots : 26/01 10h, 27/01 14h or 28/01 16h")
 
     assert [form[f"time_{n}"] for n in (1, 2, 3)] == ["10:00", "14:00", "16:00"]
+
+
+def answer_with(chat, words):
+    def found():
+        return [message for _, text, message in chat.answers() if words in text]
+
+    chat.slack.wait_until(found)
+    return found()[-1]
+
+
+@pytest.mark.parametrize(
+    "reason", ["", " because I am travelling to a trade fair in Madrid that week"]
+)
+def test_two_requests_in_one_message_are_both_confirmed(chair, meeting, reason):
+    chair.press(chair.say("Add an action for me to book the venue"), "Save")
+
+    chair.say(f"The venue is booked. I can't come to the next meeting{reason}.")
+
+    reply = answer_with(chair, "not attending")
+    assert "done" in chair.press(answer_with(chair, "as done?"), "Yes").text
+    assert "M-1" in chair.press(reply, "Yes").text
+
+
+def test_refused_request_does_not_stop_the_next(member, meeting):
+    member.say("Cancel the next meeting. What are my actions?")
+
+    assert "chair" in answer_with(member, "Only").text
+    assert answer_with(member, "no open action")
+
+
+def test_each_new_action_in_a_message_can_be_saved(chair):
+    chair.say("Add an action for me to book the venue. Add a task for me to call Ada.")
+
+    second = answer_with(chair, "all Ada")
+    assert "A-1" in chair.press(answer_with(chair, "ook the venue"), "Save").text
+    assert "A-2" in chair.press(second, "Save").text
+
+
+def test_long_message_that_is_marked_as_a_request_is_answered_in_full(chair, meeting):
+    chair.press(chair.say("Add an action for me to book the venue"), "Save")
+    question = chair.say(
+        "After three weeks of phone calls the venue is finally booked. Add the budget "
+        "to the agenda, with the figures of last year."
+    )
+
+    chair.press(question, "A request")
+
+    assert answer_with(chair, "as done?")
+    assert answer_with(chair, "I'm not sure")
