@@ -31,6 +31,7 @@ _REQUESTS = (
     _Request(
         r"(?:my|our) cluster is (?:called )?(?-i:[A-Z])"
         r"|(?:.*\b(?:add|change|choose|select|set) my|change) cluster(?: to .+|\W*$)"
+        r"|(?:please )?add (?:my|our) cluster(?:[,:]| (?-i:[A-Z])|\W*$)"
         r"|I(?:.ve| have)? changed (?:jobs?|employers?), "
         r"I(?:.m| am) now (?:with|at|in) "
         r"|(?=.*\bcluster\b).*\b(?:put|move) me (?:in|to|into)\b"

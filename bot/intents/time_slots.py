@@ -1,12 +1,19 @@
 """Reads the dates, times and periods in a request."""
 
 import re
+from calendar import month_name
 from collections.abc import Sequence
 from datetime import date
 from itertools import pairwise
 
 from bot.domain.common.dates import timezones
-from bot.domain.scheduling.typed_details import PLATFORM, STARTING, read_details
+from bot.domain.common.text import series
+from bot.domain.scheduling.typed_details import (
+    PLATFORM,
+    STARTING,
+    read_break,
+    read_details,
+)
 from bot.intents import slots
 from bot.intents.catalogue import Intent
 from bot.intents.context import Context, Slots
@@ -91,6 +98,8 @@ def read_meeting_details(
         when += f" from {format_day(date.fromisoformat(details['day']))}"
     if "ends_on" in details:
         when += f" until {format_day(date.fromisoformat(details['ends_on']))}"
+    if "every" in details and (months := read_break(line)):
+        when += f" except in {series([month_name[int(each)] for each in months])}"
     place = details.get("place", "")
     if is_town and not place:
         place = values["text"]

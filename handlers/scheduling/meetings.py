@@ -17,7 +17,11 @@ from bot.domain.scheduling.planning import (
     meeting_form_values,
     recurrence_form_values,
 )
-from bot.domain.scheduling.typed_details import read_details, read_series_changes
+from bot.domain.scheduling.typed_details import (
+    read_break,
+    read_details,
+    read_series_changes,
+)
 from bot.domain.scheduling.views import MeetingChange, SeenVersions
 from bot.services.actions import queries as action_queries
 from bot.services.meetings import queries as meeting_queries
@@ -124,6 +128,8 @@ def schedule_command(request: Request, text: str) -> None:
     zone = str(defaults["zone"])
     details = read_details(text, today=day, zone=zone)
     values = {**defaults, **details.values}
+    if "every" in details.values and (months := read_break(text)):
+        values["skip_months"] = months
     request.open_modal(
         scheduling_modals.schedule_modal(
             MeetingModalState(sig_id=request.caller.sig.id, nonce=nonce, typed=values),

@@ -62,6 +62,12 @@ _WEEK_NUMBER = (
 STARTING = "(?:starting|beginning|as of|(?:as )?from)(?: in| on| from)?"
 # In "first Tuesday of March", after the gap that the rule has left.
 _MONTH_OF_RULE = r"(?<=\|  )(?:of|in)"
+_MONTH = f"(?:{'|'.join(month_name[1:])})"
+_BREAK = (
+    r"\(?\b(?:except|excluding|skip(?:ping)?|(?:but )?not|(?:with )?no meetings?)"
+    rf"(?: in| for)? (?<!\d )({_MONTH}(?:(?:,? (?:and|n?or|&) |, |/)(?:in )?{_MONTH})*)"
+    r"\b(?! \d\d?\b(?![:.h]))\)?"
+)
 _NTH = r"(?:first|second|third|fourth|last|[1-4](?:st|nd|rd|th)?)"
 # A series has one day in each week or month.
 _SEVERAL_DAYS = (
@@ -131,7 +137,7 @@ def read_details(
         reader.take_old_time()
     reader.take_duration()
     clock = reader.take_time()
-    first_day = None if near else reader.take_recurrence()
+    first_day = None if near else reader.take_series()
     day = first_day or reader.take_day(near) or reader.take_period(near)
     values = reader.values
     if day:
@@ -190,6 +196,13 @@ def read_lead_times(text: str) -> tuple[str, ...]:
     ]
     is_offered = set(lead_times) <= set(planning.LEAD_TIME_OPTIONS)
     return tuple(map(str, lead_times)) if is_offered else ()
+
+
+def read_break(text: str) -> tuple[str, ...]:
+    """Read "…, except in July and August" as the months' numbers."""
+    match = re.search(_BREAK, text, re.IGNORECASE)
+    names = re.findall(_MONTH, match[1], re.IGNORECASE) if match else []
+    return read_skipped_months(" ".join(["skip", *names]))
 
 
 def read_skipped_months(text: str) -> tuple[str, ...]:
@@ -275,6 +288,14 @@ class _Reader:
             if follows_time or re.search(r"[A-Z]{3}|/| time", name):
                 return self._cut(zone.start, zone.end)
         return ""
+
+    def take_series(self) -> date | None:
+        """Read a recurrence, apart from its break, whose months are no dates."""
+        months = self._take(_BREAK)
+        first_day = self.take_recurrence()
+        if months and "repeats" not in self.values:
+            self.unused.append(months[0])
+        return first_day
 
     def take_recurrence(self) -> date | None:
         """Read how the meeting repeats; return its first day if the rule has one."""

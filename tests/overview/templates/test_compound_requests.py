@@ -139,6 +139,7 @@ def test_reason_or_detail_stays_with_its_request(text):
     ("text", "line"),
     [
         ("I come in February but not in March", "/meeting list"),
+        ("Please add our cluster, it is called North Bay", "/sig members cluster"),
         ("I have to finish the survey", "/action show A-2"),
         ("Draft the white paper and send me the PDF", "/whitepaper draft"),
         (

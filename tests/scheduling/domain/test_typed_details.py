@@ -7,7 +7,11 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.domain.scheduling.typed_details import read_details, read_lead_times
+from bot.domain.scheduling.typed_details import (
+    read_break,
+    read_details,
+    read_lead_times,
+)
 
 FIELDS = ("title", "day", "time", "duration", "repeats", "every", "ends_on", "place")
 
@@ -193,3 +197,22 @@ WORDS = 'every|monthly|Friday|last|31|9999|until|from|at|-|23:59|CET|May|0 min|"
 @given(st.lists(st.sampled_from(WORDS.split("|")) | st.text(), max_size=12))
 def test_any_text_can_be_read(words):
     assert len(read(" ".join(words)).values.get("title", "")) <= 150
+
+
+@pytest.mark.parametrize(
+    "words",
+    ["except in July and August", "(not in July or August)", "no meetings july/august"],
+)
+def test_break_of_a_series_is_neither_a_date_nor_a_title(words):
+    text = f"every second Tuesday at 10:00, {words}"
+
+    assert read_break(text) == ("7", "8")
+    assert read(text) == read("every second Tuesday at 10:00")
+
+
+def test_single_day_is_no_break():
+    assert read_break("every second Tuesday at 10:00, except August 10") == ()
+
+
+def test_single_meeting_has_no_break():
+    assert read("5 May at 10:00, not in June").unused == "not in June"

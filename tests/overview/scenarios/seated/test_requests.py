@@ -311,6 +311,12 @@ def test_series_starts_on_first_matching_date(chair):
     assert (form["time"], form["repeats"]) == ("14:00", "weekday")
 
 
+def test_series_keeps_its_summer_break(chair):
+    chair.form("we meet every second Tuesday at 10:00, except in July and August")
+
+    assert "except in July, August" in str(chair.person.view)
+
+
 def test_thanks_gets_courtesy_reply(member):
     assert member.say("thanks!").text == "You're welcome!"
 
