@@ -40,6 +40,7 @@ _ABOUT_A_MEETING = re.compile(r"/meeting \w+ (M-\d+)")
 _SAME_MEETING = re.compile(r"\bthe meeting\b(?! (?:on|of|in) )")
 _SAME_AGENDA = re.compile(r"\bthe agenda(?=\W*$)")
 _NEW_ACTION = "/action …"
+_NEW_TOPIC = "/meeting agenda …"
 _LIST = "/action mine"
 _REPLY = "/meeting rsvp"
 _SHOW = "/action show"
@@ -175,10 +176,11 @@ def _ends(part: _Part, separator: str, after: _Part, catalogue: Catalogue) -> bo
     is_sentence = "\n" in separator or part.text[-1] in ".!?;"
     if part.intent == _NEW_ACTION and _ASSIGNS.match(after.text):
         return is_sentence or bool("," in separator and _ASSIGNS.search(part.text))
+    is_new_subject = is_sentence and after.intent.startswith(("/action", "/meeting"))
     if _OWN_TEXT.search(part.text) and part.intent not in _REPORTS:
-        return False
+        return is_new_subject and part.intent == _NEW_TOPIC
     if _has_open_text(part, catalogue):
-        return is_sentence and after.intent.startswith(("/action", "/meeting"))
+        return is_new_subject
     # "Move the venue and the survey to 5 March" is one request.
     shares_verb = _ASKS.match(part.text) and not _ASKS.match(after.text)
     return is_sentence or bool(after.intent and not shares_verb)
@@ -188,6 +190,5 @@ def _has_open_text(part: _Part, catalogue: Catalogue) -> bool:
     """Whether a request ends with free text, such as a task or a decision."""
     intent = catalogue.intents.get(part.intent)
     if intent is None or intent.changes_record:
-        is_topic = part.intent == "/meeting agenda …"
-        return is_topic and not part.text.endswith("agenda")
+        return part.intent == _NEW_TOPIC and not part.text.endswith("agenda")
     return "{text}" in intent.line

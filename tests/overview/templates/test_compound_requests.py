@@ -91,6 +91,11 @@ def commands(text):
             "/meeting rsvp M-3 yes",
         ),
         (
+            "Add to the agenda: the budget. I can't come in March.",
+            "/meeting agenda M-2 the budget",
+            "/meeting rsvp M-3 no",
+        ),
+        (
             "When is the next meeting? And what are my actions?",
             "/meeting next M-2",
             "/action mine",
