@@ -379,3 +379,44 @@ def test_unknown_name_in_a_list_of_actions_is_still_asked_about(group):
 )
 def test_task_after_a_label_keeps_the_label_if_it_needs_it(group, line, expected):
     assert tasks(group, line) == expected
+
+
+@pytest.mark.parametrize(
+    ("text", "task"),
+    [
+        (
+            "All clusters send a practice before the March meeting.",
+            "all Send a practice before the March meeting 12/3",
+        ),
+        (
+            "Anna books the room before our meeting in March.",
+            "Anna Book the room before our meeting in March 12/3",
+        ),
+        ("The clusters send their comments by 1 March.", "all Send their comments 1/3"),
+        (
+            "Members are asked to fill in the form by 1 March.",
+            "all Fill in the form 1/3",
+        ),
+        ("We all send a logo by 1 March.", "all Send a logo 1/3"),
+    ],
+)
+def test_task_in_the_present_tense_may_be_for_all_or_for_a_meeting(group, text, task):
+    assert tasks(group, text) == [task]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "All members read the draft before the January meeting.",
+        "All clusters collect data from hospitals.",
+        "Piet is away until the April meeting.",
+    ],
+)
+def test_past_or_habit_is_no_task(group, text):
+    assert tasks(group, text) == []
+
+
+def test_own_deadline_outranks_the_meeting_that_a_task_is_for(group):
+    text = "Anna will prepare slides for our meeting in March by 1 March."
+
+    assert tasks(group, text) == ["Anna Prepare slides for our meeting in March 1/3"]

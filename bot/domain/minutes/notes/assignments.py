@@ -1,7 +1,9 @@
 """Find the task in a paragraph that has only its owners beside or beneath it."""
 
 import re
+from calendar import month_name
 from dataclasses import replace
+from datetime import date
 
 from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.actions import ActionReader
@@ -23,7 +25,8 @@ _TO_ACTION = re.compile(
 _NEW_WITH_OWNERS = re.compile(r"^New(?=: [^()]+ \([A-Z][^()]+\), )")
 _SUBJECT_INITIAL = re.compile(r"\b(?!Th[ie]|It )([A-Z])[a-z]+ (?:will|would|to|agreed)")
 _DEADLINE = "by|before|until|till|deadline|due"
-_BY_NEXT_MEETING = f"(?:{_DEADLINE}|for) (?:the )?next (?:meeting|call|time)"
+# A later month is as likely to be that of a past meeting.
+_MONTHS_AHEAD = 6
 _OWNER_AND_DATE = re.compile(
     r"(?: [\u2013-]|^(?!Next )\w+(?: \w+){0,3}:) [A-ZÀ-Þ][\w /&]{1,40}, "
     r"(?:\d|end of )[^,]{1,20}$"
@@ -97,7 +100,8 @@ def gives_task(paragraph: str, margin: str) -> bool:
 
 def has_owner_and_deadline(sentence: str, reader: ActionReader) -> bool:
     """Whether a sentence gives a member a deadline, as in "Jo books it by 3 May"."""
-    deadline = f"{_DEADLINE}|{_BY_NEXT_MEETING}"
+    by_meeting = _by_coming_meeting(reader.held_on)
+    deadline = f"{_DEADLINE}|{by_meeting}"
     has_date = (
         mentions(deadline, sentence)
         or _DATE_IN_BRACKETS.search(sentence)
@@ -110,8 +114,15 @@ def has_owner_and_deadline(sentence: str, reader: ActionReader) -> bool:
         return False
     action = reader.read(sentence)
     is_ahead = reader.is_ahead(action)
-    is_ahead |= mentions(_BY_NEXT_MEETING, sentence) and starts_with_verb(action.text)
+    is_ahead |= mentions(by_meeting, sentence) and starts_with_verb(action.text)
     return is_ahead and any(map(reader.people.are_members, action.owners))
+
+
+def _by_coming_meeting(held_on: date) -> str:
+    """Return the pattern of "by the next meeting" and "before the March meeting"."""
+    months = (month_name[(held_on.month + n) % 12 + 1] for n in range(_MONTHS_AHEAD))
+    which = "|".join(["next", *months]).lower()
+    return f"(?:{_DEADLINE}|for) (?:the |our )?(?:{which}) (?:meeting|call|time)"
 
 
 def with_next_deadline(sentence: str, following: str, reader: ActionReader) -> str:

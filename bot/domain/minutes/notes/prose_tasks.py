@@ -204,7 +204,7 @@ class ProseTaskCollector:
         is_doubtful = (
             line.is_struck
             or is_conditional
-            or (is_reported and not self._reader.is_ahead(action))
+            or (is_reported and not (is_dated or self._reader.is_ahead(action)))
             or is_hedged(sentence)
             or self._assigned[MAX_ITEMS:]
         )

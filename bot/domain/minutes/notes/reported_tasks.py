@@ -20,6 +20,13 @@ _PASSIVE = (
     r"(?P<verb>[a-z]+)"
 )
 _NAMES = r"(?P<owner>[A-ZÀ-Þ]\w+(?: (?:and )?[A-ZÀ-Þ]\w+)?)"
+# With another verb, such as "use", this would describe what they all do anyway.
+_FOR_ALL = (
+    r"(?:The )?(?P<owner>(?:(?:All|Each|Every) )?(?i:cluster|member)s?"
+    r"|Every(?:one|body)|We all) (?:to |are asked to )?"
+    r"(?P<verb>(?:send|submit|nominate|check(?! in)|fill|collect|prepare|review|bring"
+    r"|confirm)s?|reads)(?P<rest> .+)"
+)
 _WORDINGS = tuple(
     re.compile(rf"(?:^|(?<=: )){wording}")
     for wording in (
@@ -28,12 +35,13 @@ _WORDINGS = tuple(
         rf"{_OWNER} (?:{vocabulary.SAID}|promised) that s?he (?:will|would) {_TASK}",
         rf"{_OWNER} (?:accepted|committed|kindly \w+ed|plans) to {_TASK}",
         _AGREED,
+        _FOR_ALL,
         rf"{_PASSIVE} by {_NAMES}(?P<rest>.*)",
         rf"{_PASSIVE}(?P<rest>[^()]*) \({_NAMES}\)\.?$",
     )
 )
 _INSIDERS = ("i", "we", "the chair")
-_ALL = ("clusters", "members")
+_ALL = ("clusters", "members", "we all")
 _NO_TASK = (
     # These are done in the meeting itself, or only for those who want to.
     r"^(?:explain|present|introduce|clarify|summari[sz]e|describe|repeat|say|tell|show"

@@ -30,6 +30,7 @@ from storage.actions import statements as statement_rows
 from storage.group.directory import Directory
 from storage.meetings import records as meeting_rows
 
+_MEETING_IN = re.compile(r"\b(?:by|before|for) (?:the|our) meeting in (\w+)$")
 _FOR_MEETING = re.compile(
     r"\b(?:for|by|before|at|in) (?:the )?(\w+) (?:meeting|call)\b"
 )
@@ -140,8 +141,11 @@ def _with_meeting_day(
     work: UnitOfWork, action: ProposedAction, held_on: date
 ) -> ProposedAction:
     """Make a task "for the April meeting" due on the day of that meeting."""
-    named = _FOR_MEETING.search(action.text)
-    if action.due or action.is_review or not named:
+    # On its own, "in March" has been read as the end of that month.
+    is_month = action.due_text in action.text
+    in_month = _MEETING_IN.search(action.text) if is_month else None
+    named = in_month or _FOR_MEETING.search(action.text)
+    if (action.due and not in_month) or action.is_review or not named:
         return action
     meetings = meeting_rows.all_meetings(work.session, work.sig.id)
     days = (
@@ -150,7 +154,7 @@ def _with_meeting_day(
         if each.status is not MeetingStatus.CANCELLED
     )
     later = (day for day in days if day > held_on and f"{day:%B}" == named[1])
-    return replace(action, due=min(later, default=None))
+    return replace(action, due=min(later, default=action.due))
 
 
 def with_comment_hints(
