@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.playground import validation
-from bot.playground.people.markup import extract_tables, from_markup, to_markup
+from bot.playground.people.markup import encode, extract_tables, from_markup, to_markup
 
 WORDS = st.text("ab *_~`-1.>•", min_size=1, max_size=12).map(str.strip).filter(bool)
 MARKUP = """\
@@ -84,3 +84,9 @@ class _EmptyWorkspace:
 def test_empty_value_gives_empty_markup(workspace):
     assert to_markup(None) == ""
     assert to_markup(from_markup(workspace, "")) == ""
+
+
+def test_full_stop_is_no_part_of_a_link(workspace):
+    text = encode(workspace, "See https://example.org/a. Thanks")
+
+    assert text == "See <https://example.org/a>. Thanks"

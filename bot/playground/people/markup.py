@@ -20,8 +20,9 @@ from bot.playground.page.text import EMOJI
 from bot.playground.workspace import SimulatedWorkspace
 
 # Slack also links email addresses, bare domains and international phone numbers.
+# It leaves out a final full stop: https://github.com/Toxantron/scrumonline/issues/109
 _REFERENCE = (
-    r"(?P<url>https?://[^\s<>|]+)"
+    r"(?P<url>https?://[^\s<>|]*[^\s<>|.])"
     r"|(?<![\w@./+-])(?:(?P<email>[\w.+-]+@[\w-]+(?:\.[\w-]+)+)"
     r"|(?P<domain>(?:[a-z0-9-]+\.)+(?:com|org|net|eu|be|de|fr|nl)\b(?:/[\w/-]*)?)"
     r"|(?P<phone>\+\d[\d ]{{7,15}}\d))"
