@@ -20,6 +20,7 @@ _ASKS = re.compile(
     r"(?i)(?:(?:can|could) you |I(?: would|.d) (?:also )?like to )?(?:please |also )*"
     rf"{INSTRUCTION}|(?:wh(?:at|en|ere|o|ich)|how)\b.*\?"
 )
+_QUESTION = re.compile(r"(?i)(?:can|could|do|did|have|should) (?:we|I|you) .*\?")
 _REPLIES = re.compile(
     r"(?i)I(?:.(?:ll|m)| (?:will|won.t|can(?:not|.t)?|am))?(?: not| also| able to)* "
     r"(?:come|coming|attend|join|make it|be there|be at the meeting|confirm)\b"
@@ -27,7 +28,7 @@ _REPLIES = re.compile(
 _ASSIGNS = re.compile(r"(?:<@\w+>|\b[A-Z]\w+) (?:to|will|should|[a-z]+es|[a-z]+ds) ")
 _REFERS_BACK = re.compile(
     r"(?i)\b(?:(?<!make )it|him|her|them|they|that one|afterwards|instead)\b"
-    r"|^(?:please )?tell (?!me\b)"
+    r"|\bth(?:is|at)\W*$|^(?:please )?tell (?!me\b)"
 )
 _ANNOUNCEMENT = re.compile(
     r"(?i)^(?:\w+[,!] )?(?:two|three|a few|some|new)(?: new)? "
@@ -108,7 +109,8 @@ def _candidates(text: str, context: Context) -> Iterator[tuple[str, str]]:
 
 def _may_start_request(clause: str, context: Context) -> bool:
     titles = _titles(context)
-    is_opening = any(each.match(clause) for each in (_ASKS, _REPLIES, _ASSIGNS))
+    openings = (_ASKS, _QUESTION, _REPLIES, _ASSIGNS)
+    is_opening = any(opening.match(clause) for opening in openings)
     names_action = _ACTION.search(clause) or sharing_most_words(clause, titles)
     return bool(is_opening or names_action) and not _REFERS_BACK.search(clause)
 
@@ -149,9 +151,10 @@ def _stands_alone(part: _Part, before: _Part) -> bool:
         return True
     if part.intent == _NEW_ACTION and _ASSIGNS.match(part.text):
         return before.intent == _NEW_ACTION
-    if _REPLIES.match(part.text):
+    is_question = part.intent and _QUESTION.match(part.text)
+    if _REPLIES.match(part.text) or (is_question and part.intent == _REPLY):
         return part.intent == _REPLY and not _is_reason(part, before)
-    return part.intent in _REPORTS or bool(_ASKS.match(part.text))
+    return bool(part.intent in _REPORTS or is_question or _ASKS.match(part.text))
 
 
 def _is_reason(reply: _Part, before: _Part) -> bool:

@@ -11,6 +11,7 @@ from bot.intents.choices import Choice, Invocation, Recognition, choice_for
 from bot.intents.classification import FACTUAL_QUESTION, classify_request
 from bot.intents.context import ActionCopy, Context
 from bot.intents.copies import for_clusters, named_copies
+from bot.intents.slots import URL
 from bot.intents.titles import (
     NamedAction,
     find_answer,
@@ -183,7 +184,8 @@ def _offer_for(
     (ref,) = report.refs
     title = context.own_actions.get(ref) or context.managed_actions[ref]
     has_date = report.intent in {own_actions.DUE, own_actions.SNOOZE}
-    request = f"{ref} {line}" if has_date else ref
+    evidence = URL.findall(line)[:1] if report.intent == own_actions.DONE else []
+    request = f"{ref} {line}" if has_date else " ".join([ref, *evidence])
     choice = choice_for(report.intent, request, catalogue, context)
     if owner := report.new_owner:
         choice = _assignment(ref, owner)

@@ -47,7 +47,8 @@ _FINISHED = re.compile(
 )
 _SAME_IN_THE_PAST = re.compile(r"\b(?:is|are|was|were|been|ha(?:s|ve)) (cut|put|set)\b")
 _NOT_YET = re.compile(
-    r"(?i)\?|n['\u2019]t\b|['\u2019]ll\b|\b(?:not|no|never|will|would|should|must"
+    r"(?i)^(?!.*[.!] ).*\?|n['\u2019]t\b|['\u2019]ll\b"
+    r"|\b(?:not|no|never|will|would|should|must"
     r"|be|if|once|almost|nearly|half|partly|partially|soon|still|but|when)\b"
 )
 _QUESTION = re.compile(

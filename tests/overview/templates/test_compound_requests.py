@@ -96,6 +96,16 @@ def commands(text):
             "/meeting rsvp M-3 no",
         ),
         (
+            "The venue needs two more weeks. Can we discuss the AI Act next time?",
+            "/action due A-3 12 February 2027",
+            "/meeting agenda M-2 the AI Act",
+        ),
+        (
+            "The survey is done, see <https://example.org/s>. I can't come in March.",
+            "/action done A-2 <https://example.org/s>",
+            "/meeting rsvp M-3 no",
+        ),
+        (
             "When is the next meeting? And what are my actions?",
             "/meeting next M-2",
             "/action mine",
@@ -125,6 +135,7 @@ def test_each_request_is_read_on_its_own(text, first, second):
         "Add to the agenda: the budget. Show the new website.",
         "We are looking for a partner in Spain. Ask Clara for details.",
         "Who is coming and who is not?",
+        "I can't come in March. Could you excuse me?",
         "Last time we spent forty minutes on formalities. What is planned now?",
         "Good news from our side this week, the venue is booked.",
         "I can't join on 9 February. Can you send me the minutes afterwards?",
@@ -145,6 +156,7 @@ def test_reason_or_detail_stays_with_its_request(text):
     [
         ("I come in February but not in March", "/meeting list"),
         ("Please add our cluster, it is called North Bay", "/sig members cluster"),
+        ("The venue is booked. Can you note this?", "/action done A-3"),
         ("I have to finish the survey", "/action show A-2"),
         ("Draft the white paper and send me the PDF", "/whitepaper draft"),
         (
