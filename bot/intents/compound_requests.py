@@ -27,7 +27,7 @@ _REPLIES = re.compile(
 )
 _ASSIGNS = re.compile(r"(?:<@\w+>|\b[A-Z]\w+) (?:to|will|should|[a-z]+es|[a-z]+ds) ")
 _REFERS_BACK = re.compile(
-    r"(?i)\b(?:(?<!make )it|him|her|them|they|that one|afterwards|instead)\b"
+    r"(?i)\b(?:(?<!make )it|him|his|her|them|they|that one|afterwards|instead)\b"
     r"|\bth(?:is|at)\W*$|^(?:please )?tell (?!me\b)"
 )
 _ANNOUNCEMENT = re.compile(

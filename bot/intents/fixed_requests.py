@@ -54,7 +54,8 @@ _REQUESTS = (
         "Request comments on the white paper",
     ),
     _Request(
-        rf"{_PLEASE}(?:remind|chase) (?:{_EVERYONE}|the others|those) (?:about|who) "
+        rf"{_PLEASE}(?:remind|chase) (?:{_EVERYONE}|the others|those) "
+        r"(?:about|who|to (?:send|share|submit)) "
         rf"(?!.*\b(?:meeting|survey|vote)\b).*\bpractices?(?: yet)?{_END}",
         "/sig pending practices",
         "Show who hasn't shared a practice",

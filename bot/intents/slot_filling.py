@@ -44,6 +44,11 @@ _REPLIES = {
     "substitute": "Send a substitute to",
 }
 _FIRST_PERSON = frozenset({"i", "me", "my"})
+_ABOUT_A_MEMBER = (
+    *("/action list", "/meeting rsvp"),
+    *("/sig members change", "/sig members remove"),
+)
+_LEAVER = re.compile(r"(?<=remove )\w+|\w+(?= (?:\w+ )?(?:left|leaves|is leaving)\b)")
 _ONLY_FOR_ONESELF = ("/sig pause", "/sig leave")
 # If the request names a cluster, these become its contacts or its profile.
 _DIRECTORIES = ("/sig members", "/sig clusters", "/sig clusters show")
@@ -211,12 +216,12 @@ def _person_slots(
     intent: Intent, line: str, values: Slots, context: Context | None
 ) -> Slots:
     """Find the member who is named; never reply on someone's behalf."""
-    if (
-        intent.name not in {"/action list", "/meeting rsvp", "/sig members change"}
-        or context is None
-    ):
+    if intent.name not in _ABOUT_A_MEMBER or context is None:
         return {}
     words = re.findall(r"\w+", folding.fold(line))
+    if intent.name == "/sig members remove":
+        # Any other name may be that of a colleague or a successor.
+        words = _LEAVER.findall(folding.fold(line))
     named = [
         f"<@{user_id}>"
         for user_id, name in context.names().items()
@@ -255,6 +260,8 @@ def _narrow_intent(intent: Intent, values: Slots) -> str:
         return "/meeting list"  # never offer to cancel a meeting that was not named
     if "{section}" in intent.line and not values["section"]:
         return "/whitepaper outline"
+    if name == "/sig members remove" and not values["person"]:
+        name = "/sig members"  # where anyone can be chosen
     if name == "/meeting move" and values["place"]:
         name = "/meeting place"
     name = name if values.get("text") else _WITHOUT_TEXT.get(name, name)

@@ -83,6 +83,11 @@ _DRAFT_THE_PAPER = re.compile(
 _EDIT_IN_WORD = re.compile(
     r"(?i)[^.,]*\bedit (?:the|our) (?:white ?)?(?:paper|draft) in Word\W*"
 )
+_SEE_THE_PAPER = re.compile(
+    r"(?i)(?:please )?(?:show me|(?:I(?: want| would like|.d like) to|can I) see) "
+    r"(?:the|our) (?:latest |current )?"
+    r"(?:draft(?: of the (?:white ?)?paper)?|(?:white ?)?paper)(?:,? please)?\W*"
+)
 _ABOUT_REPLIES = re.compile(
     r"(?i)who(?:(?: is|.s| will be) (?:coming|attending|joining)| will (?:come|attend)"
     r"| (?:still )?has ?n.?t (?:replied|answered)(?=.* (?:meeting|call|invitation)))"
@@ -120,7 +125,9 @@ _WORDINGS: Mapping[str, Callable[[str], object]] = {
     "/meeting move": lambda line: read_new_place(line) or changes_length(line),
     "/action list": _SOMEONES_ACTIONS.fullmatch,
     "/sig ask": QUESTION_TO_ALL.fullmatch,
-    "/whitepaper export": _EDIT_IN_WORD.fullmatch,
+    "/whitepaper export": lambda line: (
+        _EDIT_IN_WORD.fullmatch(line) or _SEE_THE_PAPER.fullmatch(line)
+    ),
     "/whitepaper publish": _PUBLISH_THE_PAPER.fullmatch,
     "/whitepaper draft": _DRAFT_THE_PAPER.fullmatch,
     "/sig members change": _PUT_IN_CLUSTER.fullmatch,

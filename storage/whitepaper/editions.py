@@ -63,7 +63,10 @@ def find(session: Session, sig_id: int, version: str) -> Edition:
             next_step="/whitepaper history",
         )
         return _NEWEST.one(session, missing, sig_id=sig_id, label=version)
-    none_yet = "There are no editions yet. Create one with /whitepaper draft."
+    none_yet = ErrorMessage(
+        "There are no editions yet. Create one with /whitepaper draft.",
+        next_step="/whitepaper status",
+    )
     return _NEWEST.one(session, none_yet, sig_id=sig_id)
 
 

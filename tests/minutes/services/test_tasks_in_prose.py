@@ -420,3 +420,24 @@ def test_own_deadline_outranks_the_meeting_that_a_task_is_for(group):
     text = "Anna will prepare slides for our meeting in March by 1 March."
 
     assert tasks(group, text) == ["Anna Prepare slides for our meeting in March 1/3"]
+
+
+def test_offer_in_the_present_tense_is_a_task_without_its_verb(group):
+    text = "Anna volunteers to write the chapter (end of April)"
+
+    assert tasks(group, text) == ["Anna Write the chapter 30/4"]
+
+
+@pytest.mark.parametrize(
+    ("text", "owners"),
+    [
+        ("Fair: Piet got a slot on 20 May. He prepares slides by 1 May.", [["Piet"]]),
+        ("Our guest spoke about telecare. He coordinates a large network.", []),
+        ("Piet agrees to the proposal.", []),
+        ("Practices: only one so far. Please send yours by 1 March.", []),
+    ],
+)
+def test_loose_sentence_is_suggested_only_if_it_sets_a_task(group, text, owners):
+    items = group.preview(2, f"We had a long talk.\n\n{text}").draft.items
+
+    assert [[KEYS[key] for key in item.owners] for item in items] == owners

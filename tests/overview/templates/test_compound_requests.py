@@ -135,6 +135,7 @@ def test_each_request_is_read_on_its_own(text, first, second):
         "Add to the agenda: the budget. Show the new website.",
         "We are looking for a partner in Spain. Ask Clara for details.",
         "Who is coming and who is not?",
+        "Please remove Piet from the group and delete his data",
         "I can't come in March. Could you excuse me?",
         "Last time we spent forty minutes on formalities. What is planned now?",
         "Good news from our side this week, the venue is booked.",
@@ -149,33 +150,3 @@ def test_each_request_is_read_on_its_own(text, first, second):
 )
 def test_reason_or_detail_stays_with_its_request(text):
     assert split_requests(text, CATALOGUE, CONTEXT) == [text]
-
-
-@pytest.mark.parametrize(
-    ("text", "line"),
-    [
-        ("I come in February but not in March", "/meeting list"),
-        ("Please add our cluster, it is called North Bay", "/sig members cluster"),
-        ("The venue is booked. Can you note this?", "/action done A-3"),
-        ("I have to finish the survey", "/action show A-2"),
-        ("Draft the white paper and send me the PDF", "/whitepaper draft"),
-        (
-            "Move the March meeting to 16 March. Half of us are away on 9 March.",
-            "/meeting move M-3 to 16 March 2027",
-        ),
-        (
-            "Add an action for Clara and Piet to write the foreword",
-            "/action Clara and Piet to write the foreword",
-        ),
-        (
-            "Put the venue, the survey and the keynote speaker on the agenda",
-            "/meeting agenda M-2 the venue, the survey and the keynote speaker",
-        ),
-        (
-            "Start a poll for 3 March, 4 March and 5 March",
-            "/meeting poll new 3 March 2027; 4 March 2027; 5 March 2027",
-        ),
-    ],
-)
-def test_list_or_remark_does_not_mislead(text, line):
-    assert commands(text) == [line]

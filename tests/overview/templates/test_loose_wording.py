@@ -825,3 +825,54 @@ def test_new_length_is_told_from_a_new_start(text, change):
 
 def test_meeting_is_not_shortened_to_nothing():
     assert offered("shorten the next meeting by 2 hours") == ["/meeting move M-2"]
+
+
+@pytest.mark.parametrize(
+    ("text", "line"),
+    [
+        ("I come in February but not in March", "/meeting list"),
+        ("Please add our cluster, it is called North Bay", "/sig members cluster"),
+        ("The venue is booked. Can you note this?", "/action done A-3"),
+        ("remind everyone to send their practices", "/sig pending practices"),
+        ("I'd like to see the draft of the white paper", "/whitepaper export pdf"),
+        ("show me the white paper", "/whitepaper export pdf"),
+        ("Piet has left, please remove him", "/sig members remove <@UPIET>"),
+        (
+            "Remove Clara from the group, Piet will replace her",
+            "/sig members remove <@UCLARA>",
+        ),
+        ("Remove Rita from the group, Clara asked me to", "/sig members"),
+        ("I have to finish the survey", "/action show A-2"),
+        ("Draft the white paper and send me the PDF", "/whitepaper draft"),
+        (
+            "Move the March meeting to 16 March. Half of us are away on 9 March.",
+            "/meeting move M-3 to 16 March 2027",
+        ),
+        (
+            "Add an action for Clara and Piet to write the foreword",
+            "/action Clara and Piet to write the foreword",
+        ),
+        (
+            "Put the venue, the survey and the keynote speaker on the agenda",
+            "/meeting agenda M-2 the venue, the survey and the keynote speaker",
+        ),
+        (
+            "Start a poll for 3 March, 4 March and 5 March",
+            "/meeting poll new 3 March 2027; 4 March 2027; 5 March 2027",
+        ),
+    ],
+)
+def test_list_name_or_remark_does_not_mislead(text, line):
+    context = replace(
+        CONTEXT,
+        own_actions={
+            "A-1": "Find a keynote speaker",
+            "A-2": "Cut the survey to 10 questions",
+            "A-3": "Book the venue",
+        },
+        names=lambda: {"UCLARA": "Clara Muster", "UPIET": "Piet Example"},
+    )
+
+    (choice,) = recognise(text, CATALOGUE, context).choices
+
+    assert choice.invocation.line == line

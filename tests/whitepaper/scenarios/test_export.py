@@ -103,6 +103,16 @@ def test_cli_writes_same_bytes(slack, convenor, settings, tmp_path):
     assert [path.read_bytes() for path in paths] == list(from_slack.values())
 
 
+def test_export_without_editions_leads_to_the_status(slack, convenor):
+    chair = slack.person("UCHAIR")
+
+    chair.command("/whitepaper", "export pdf", channel=CHANNEL)
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "no editions yet"))
+
+    error = messages_with(chair, CHANNEL, "no editions yet")[0]
+    assert "/whitepaper status" in str(error.blocks)
+
+
 def test_export_without_editions_suggests_drafting(slack, convenor):
     member = slack.person("UMEMBER")
 

@@ -22,12 +22,14 @@ _INSTRUCTION_TO_ALL = re.compile(
     rf"|(?:.*, )?(?:please,? {_ALL},?|{_ALL},? please) "
     r"|for (?:the )?next (?:time|meeting),? (?:all|everyone) )(\w+?)s?\b(.+)"
 )
-_PLEASE = re.compile(r"Please,? (?!find|note|see|let me know|be |do not|don.t)(.+)")
+_PLEASE = re.compile(
+    r"Please,? (?!find|note|see|let me know|be |do not|don.t|\w+ yours\b)(.+)"
+)
 _BE = r"(?:['\u2019][sm]| is| am| are)"
 _WILL = (
     rf"['\u2019]ll|{_BE} {_ADVERBS}going to|{_REQUEST}"
     r"|(?: said s?he|, you said you)(?:['\u2019]d| would)"
-    rf"| {_ADVERBS}(?:offered|volunteered|is in charge) to"
+    rf"| {_ADVERBS}(?:(?:offer|volunteer)(?:ed|s)|promises|is in charge) to"
     rf"| {_ADVERBS}(?:will|must|should|ha(?:s|ve) to|is \w+ed to|undertook to)"
 )
 _TASK = re.compile(
@@ -56,6 +58,8 @@ _REFERS_BACK = (
     r"^(?!(?:send|submit|forward) (?:it|them) to )"
     r"\w+ (?:on |with )?(?:it|this|that|them|so|you)(?! week| month)"
 )
+# Without a deadline, "He coordinates the network" describes a speaker.
+_DATED = re.compile(r"\b(?:by|before|until) (?:\d|(?:the )?end )|for the \w+ meeting")
 _THIRD_PERSON = re.compile(r"(?<=[^aeiou])ies$|(?:(?<=[cs]h)|(?<=ss)|(?<=[ox]))es$|s$")
 _WE = re.compile(
     rf"(?:^|(?:[:,;]| so| and|^And|^So|debate|discussion) )[Ww]e {_ADVERBS}(?=(.+))"
@@ -101,14 +105,17 @@ def find_task(sentence: str, people: NameRecogniser) -> str:
             owner = people.first_name(name)
         if people.are_members(owner) and not means_everyone(owner):
             return f"{owner} will {task.partition('?')[0]}"
-        if _has_unnamed_owner(match):
+        if _has_unnamed_owner(match, task):
             return task
     return ""
 
 
-def _has_unnamed_owner(match: re.Match[str]) -> bool:
+def _has_unnamed_owner(match: re.Match[str], task: str) -> bool:
     """Whether a task is like "She will call" or "P: call"."""
-    if match["owner"].lower() in {"he", "she", "somebody", "someone"}:
+    owner = match["owner"].lower()
+    if owner in {"he", "she"} and starts_with_verb(task) and _DATED.search(task):
+        return True
+    if owner in {"he", "she", "somebody", "someone"}:
         return bool(match["future"])
     return _is_initial(match)
 

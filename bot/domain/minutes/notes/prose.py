@@ -242,6 +242,8 @@ def is_commitment(sentence: str, people: NameRecogniser) -> bool:
         or pattern(vocabulary.GROUP).fullmatch(fold_aligned(subject))
     ):
         return False  # a decision
+    if "agree" in verb[0] and sentence[verb.end() :].startswith("the "):
+        return False  # consent to a proposal
     if verb[0] == " to " and people.has_attendees and subject.istitle():
         return people.is_person(subject)  # not "Items to discuss"
     is_initials = subject.isupper() and not subject[3:]

@@ -241,10 +241,13 @@ def _subject_of(sentence: str, before: str, people: NameRecogniser) -> str:
 
 def _antecedent(sentence: str, before: str, people: NameRecogniser) -> tuple[str, ...]:
     """Return who "He will…" means, if the sentence before is about only one member."""
+    if _label_of(before, people):
+        before = after_topic(before)
     subject = _SUBJECT.match(before)
     if not (subject and vocabulary.mentions("^s?he", sentence)):
         return ()
-    is_alone = not any(map(str.isupper, before[subject.end() :]))
+    rest = re.sub(r"(?<=\d )[A-Z]\w+", "", before[subject.end() :])  # a month
+    is_alone = not any(map(str.isupper, rest))
     return (subject[0],) if is_alone and people.are_members(subject[0]) else ()
 
 
