@@ -126,11 +126,16 @@ def _choose(request: Request) -> Post:
 
 
 def _open_other(request: Request) -> None:
-    request.open_modal(
-        privacy_views.other_form(
-            request.new_modal_state(request.caller.sig.id), request.read(privacy.people)
-        )
-    )
+    people = request.read(privacy.people)
+    # No name is stored for most people, and a Slack id tells the chair nothing.
+    ids = [each.user_id for each in people if each.user_id and not each.display_name]
+    names = request.deps.names.get(request.args.client, ids, request.deps.clock()).names
+    named = [
+        replace(each, display_name=names.get(each.user_id or "", each.display_name))
+        for each in people
+    ]
+    state = request.new_modal_state(request.caller.sig.id)
+    request.open_modal(privacy_views.other_form(state, named))
 
 
 def _submit_other(request: Request) -> None:

@@ -272,3 +272,15 @@ def test_files_are_rewritten_only_after_the_deleting_job_has_ended(convenor):
     deps.jobs.finish(job.key)
 
     wait_for(lambda: finish_erasures(deps))
+
+
+def test_deactivated_account_is_offered_for_erasure_by_name(slack, convenor):
+    account = slack.workspace.users["UMEMBER"]
+    account.real_name = "Maria Leaver"
+    account.deleted = True
+    chair = slack.person("UCHAIR")
+
+    click_privacy(slack, chair, "Delete someone's data")
+
+    slack.wait_until(lambda: chair.view is not None)
+    assert "Maria Leaver" in str(chair.view["blocks"])
