@@ -23,7 +23,7 @@ _ASKS = re.compile(
 _QUESTION = re.compile(r"(?i)(?:can|could|do|did|have|should) (?:we|I|you) .*\?")
 _REPLIES = re.compile(
     r"(?i)I(?:.(?:ll|m)| (?:will|won.t|can(?:not|.t)?|am))?(?: not| also| able to)* "
-    r"(?:come|coming|attend|join|make it|be there|be at the meeting|confirm)\b"
+    r"(?:come|coming|attend|join|make it|be there|be at the meeting|confirm)\b(?! from)"
 )
 _ASSIGNS = re.compile(r"(?:<@\w+>|\b[A-Z]\w+) (?:to|will|should|[a-z]+es|[a-z]+ds) ")
 _REFERS_BACK = re.compile(

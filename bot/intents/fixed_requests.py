@@ -9,8 +9,13 @@ from bot.intents.vote_requests import ASKING
 from bot.intents.wordings import CHANGED_CLUSTER
 
 _PLEASE = rf"(?:{ASKING})?(?:please )?"
-_NEW = rf"{_PLEASE}(?:(?:add|create|record|make|propose) (?:an? )?(?:new )?|new )"
+_HOW = "how (?:do|can) (?:I|we) "
+_NEW = (
+    rf"(?:{_HOW}|{_PLEASE})"
+    r"(?:(?:add|create|record|make|propose|start) (?:an? )?(?:new )?|new )"
+)
 _EVERYONE = r"(?:every(?:one|body)|(?:all(?: the)?|the) (?:clusters|members))"
+_A_PRACTICE = r"(?:an?|my|our) (?:new |good |best )?practice"
 _END = r"(?:,? please)?\W*$"
 
 
@@ -52,6 +57,33 @@ _REQUESTS = (
         rf"(?P<deadline> (?:until|by) [^,?]+)?{_END}",
         "/whitepaper circulate{deadline}",
         "Request comments on the white paper",
+    ),
+    _Request(
+        rf"{_PLEASE}(?:send|share|circulate) (?:the|our) (?:white ?)?(?:paper|draft)"
+        r"(?: (?:to|with) (?!me\b)[\w ]+?)? for (?:comments?|feedback|review)"
+        rf"[,.] (?:deadline(?::| is)?|they have until) (?P<day>[^,?]+?){_END}",
+        "/whitepaper circulate until {day}",
+        "Request comments on the white paper",
+    ),
+    _Request(
+        rf"{_PLEASE}(?:send|circulate) the minutes to {_EVERYONE}{_END}",
+        "/meeting minutes",
+        "Show the minutes",
+        asks_first=False,
+    ),
+    _Request(
+        rf"{_HOW}(?:add|share|submit|send) {_A_PRACTICE}{_END}",
+        "/practice new",
+        "Share a practice",
+        intent="/practice new",
+    ),
+    _Request(
+        r"(?:(?:I|we)(?: want| need| would like|.d like) to |please )?"
+        r"(?:withdraw|update|change|correct|edit|delete) (?:my|our) practice"
+        rf"(?: with |{_END})|(?:my|our) practice (?:should|must) not be publi",
+        "/practice mine",
+        "Show your practices",
+        asks_first=False,
     ),
     _Request(
         rf"{_PLEASE}(?:remind|chase) (?:{_EVERYONE}|the others|those) "

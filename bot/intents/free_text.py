@@ -60,6 +60,11 @@ _AGENDA_WITH_COLON = re.compile(
     r"(?i)\b(?:agenda|topic)\b[^:]{,40}: "
     r"(?!.*\b(?:meeting|call|M-\d+|please|thanks?)\b)(.+)"
 )
+# "Her project" makes no sense without the speaker.
+_PRESENTATION = re.compile(
+    r"(?:Can|Could) (?P<speaker>[A-ZÀ-Þ]\w+) present (?P<topic>(?:his|her) [^\d,.?]+?)"
+    rf" (?:in (?:{'|'.join(slots.MONTHS)})|next time|at the \w+ meeting)\b"
+)
 # "… on telecare" belongs to a topic, but "… on the agenda" and "… on 9.3." don't.
 _REST_OF_TOPIC = re.compile(
     r"(?i)(?: on | about |, and (?=wh|how))"
@@ -114,6 +119,8 @@ def _stated_text(intent: Intent, line: str) -> str | None:
         topic := _AGENDA_WITH_COLON.search(line)
     ):
         return topic[1]
+    if intent.name == "/meeting agenda …" and (talk := _PRESENTATION.match(line)):
+        return f"{talk['speaker']} to present {talk['topic']}"
     asked = _QUESTION_WITH_COLON.search(line) or QUESTION_TO_ALL.fullmatch(line)
     return asked[1] if asked and intent.name == "/sig ask" else None
 

@@ -16,12 +16,13 @@ _START_AND_END = re.compile(
 _TIME_SPAN = r"(?:[\d.,]+|an?|half an|one|two|three) ?(?:min(?:ute)?s?|hours?)"
 _REQUEST = re.compile(
     rf"(?:{MEETING} (?:{_START_AND_END.pattern}|{_ENDS_AT}{_CLOCK}|needs {_TIME_SPAN})"
+    rf"|[Ww]e need {_TIME_SPAN} (?:in (?:{'|'.join(slots.MONTHS)})|for {MEETING})"
     rf"|(?i:(?:please )?add) {_TIME_SPAN} to {MEETING})[.!]?"
 )
 _LONGER = re.compile(r"\b(?:longer|more|extra|add|(?:extend|prolong)\w* .*by)\b")
 _SHORTER = re.compile(r"\b(?:shorter|less|(?:shorten|cut)\w* .*by)\b")
 _NEW_LENGTH = re.compile(
-    r"^(?!.*\bby\b).*\b(?:make|only|lasts?|long|length|duration|shorten|extend|needs)\b"
+    r"^(?!.*\bby\b).*\b(?:make|only|lasts?|long|length|duration|shorten|extend|needs?)\b"
 )
 _SHIFT = re.compile(r"\b(?:later|earlier|move|postpone|push|delay)\b")
 

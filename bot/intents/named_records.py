@@ -44,6 +44,10 @@ _OTHER_OWNER = re.compile(
     rf"the [^:,.]+(?:, not| instead of) {_NAME}\W*$"
 )
 _THE_TASK = re.compile(r"\bthe ((?:[\w-]+ ){1,3})(?:task|action)\b")
+_ABOUT_ITS_OWNER = re.compile(
+    r"(?:(?i:who(?: is|.s) (?:responsible for|in charge of))"
+    rf"|(?i:(?:please )?take) {_NAME} off) the ([\w -]+)\W*"
+)
 _ABOUT_A_RULE = re.compile(
     r"\b(?:allowed|permitted|entitled|obliged|mandatory|must|limit|rule)\b",
     re.IGNORECASE,
@@ -239,9 +243,10 @@ def recognise_named_action(
 def recognise_mentioned_action(
     line: str, recognition: Recognition, catalogue: Catalogue, context: Context
 ) -> Recognition | None:
-    """Show "the keynote task" with its buttons, if it's unclear what to do with it."""
-    mention = _THE_TASK.search(line)
-    if recognition.is_sure or mention is None or "/action" not in catalogue.commands:
+    """Show "the keynote task" with its buttons, if no single command fits."""
+    unclear = None if recognition.is_sure else _THE_TASK.search(line)
+    mention = _ABOUT_ITS_OWNER.fullmatch(line) or unclear
+    if mention is None or "/action" not in catalogue.commands:
         return None
     titles = {**context.managed_actions, **context.other_actions}
     refs = sharing_most_words(mention[1], titles)

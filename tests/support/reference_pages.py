@@ -20,7 +20,8 @@ In Slack, add `help` to a command to see what [your role](roles.md) can use.
 - A filter needs no `list`: `/action overdue`, `/action for @Anna`.
 - `/meeting schedule` fills in the form from details in any order:
   `Board first Tuesday of every month 10:00 CET 45 min`, and a link. `2:30` means 14:30;
-  `02:30` and `2:30am` don't. The form quotes any date or time that it hasn't used.
+  `02:30` and `2:30am` don't. A series can have a break: `except in July and August`.
+  The form quotes any date or time that it hasn't used.
 - `/meeting move M-4 from 15:00 to 16:00` changes the start and keeps the duration.
 - You can write a sentence: `/whitepaper what is missing`. If it's unclear, you get up
   to three choices. After `/action` and `/decision`, a statement describes a new one.

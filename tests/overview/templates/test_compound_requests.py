@@ -3,10 +3,12 @@
 from datetime import date, datetime
 
 import pytest
+from hypothesis import given
+from hypothesis import strategies as st
 
 from bot.features.registry import HELP, INTENTS
 from bot.intents.catalogue import Catalogue
-from bot.intents.compound_requests import split_requests
+from bot.intents.compound_requests import has_reply_to_meeting, split_requests
 from bot.intents.context import Context
 from bot.intents.recognition import recognise
 
@@ -150,3 +152,21 @@ def test_each_request_is_read_on_its_own(text, first, second):
 )
 def test_reason_or_detail_stays_with_its_request(text):
     assert split_requests(text, CATALOGUE, CONTEXT) == [text]
+
+
+def test_introduction_is_no_reply_to_a_meeting():
+    assert has_reply_to_meeting(["I come on Tuesday"])
+    assert not has_reply_to_meeting(["I come from Spain, where we run a helpdesk"])
+
+
+PIECES = (
+    *("The venue is booked", "I can't come in March", "Add xyz to the agenda", "A-2"),
+    *("Who is coming?", "xyz", ". ", ", ", " and ", "\n", "\n- ", ": ", "also "),
+)
+
+
+@given(st.lists(st.sampled_from(PIECES), max_size=12).map("".join))
+def test_splitting_loses_no_text(text):
+    parts = split_requests(text, CATALOGUE, CONTEXT)
+
+    assert sum(part.count("xyz") for part in parts) == text.count("xyz")

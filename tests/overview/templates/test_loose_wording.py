@@ -842,6 +842,23 @@ def test_meeting_is_not_shortened_to_nothing():
             "/sig members remove <@UCLARA>",
         ),
         ("Remove Rita from the group, Clara asked me to", "/sig members"),
+        ("How do I add a practice?", "/practice new"),
+        ("We want to withdraw our practice", "/practice mine"),
+        ("Our practice should not be public", "/practice mine"),
+        ("Please send the minutes to everyone", "/meeting minutes"),
+        ("Who's responsible for the venue?", "/action show A-3"),
+        ("take Clara off the survey", "/action show A-2"),
+        ("we need 2 hours in March", "/meeting move M-3 to 120 min"),
+        (
+            "Send the draft to everyone for comments, deadline 30 April",
+            "/whitepaper circulate until 30 April",
+        ),
+        (
+            "Can Clara present her project in March? 20 minutes",
+            "/meeting agenda M-3 Clara to present her project, 20 min",
+        ),
+        ("How do I start a survey?", "/sig ask"),
+        ("how can I create an action?", "/action"),
         ("I have to finish the survey", "/action show A-2"),
         ("Draft the white paper and send me the PDF", "/whitepaper draft"),
         (
@@ -863,13 +880,15 @@ def test_meeting_is_not_shortened_to_nothing():
     ],
 )
 def test_list_name_or_remark_does_not_mislead(text, line):
+    actions = {
+        "A-1": "Find a keynote speaker",
+        "A-2": "Cut the survey to 10 questions",
+        "A-3": "Book the venue",
+    }
     context = replace(
         CONTEXT,
-        own_actions={
-            "A-1": "Find a keynote speaker",
-            "A-2": "Cut the survey to 10 questions",
-            "A-3": "Book the venue",
-        },
+        own_actions=actions,
+        managed_actions=actions,
         names=lambda: {"UCLARA": "Clara Muster", "UPIET": "Piet Example"},
     )
 
