@@ -1,10 +1,5 @@
-ARG BASE=debian:bookworm-slim
-FROM ${BASE} AS python
-RUN apt-get update -qq \
-    && apt-get install -y -qq --no-install-recommends python3-venv ca-certificates \
-    && rm -rf /var/lib/apt/lists/*
-
-FROM python AS build
+ARG BASE=python:3.15-slim-bookworm
+FROM ${BASE} AS build
 WORKDIR /source
 COPY requirements.lock .
 RUN python3 -m venv /app \
@@ -12,7 +7,7 @@ RUN python3 -m venv /app \
 COPY . .
 RUN /app/bin/pip install -q --no-deps --no-build-isolation .
 
-FROM python
+FROM ${BASE}
 COPY --from=build /app /app
 RUN useradd --uid 10001 --home-dir /data convenor && install -d -o convenor /data
 # Nothing is written but /data and /tmp, so the root may be read-only.

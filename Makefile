@@ -1,7 +1,7 @@
-# Every target sets up what it needs: Python 3.11 or newer and make are enough.
-PYTHON ?= $(shell for name in python3 python3.13 python3.12 python3.11 python3.14; do \
-	$$name -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null \
-	&& echo $$name && break; done)
+# Every target sets up what it needs: Python 3.15 or newer and make are enough.
+IS_SUPPORTED := -c 'import sys; sys.exit(sys.version_info < (3, 15))'
+PYTHON ?= $(shell for name in python3 python3.15; do \
+	$$name $(IS_SUPPORTED) 2>/dev/null && echo $$name && break; done)
 BIN := .venv/bin
 READY := .venv/.ready
 TOOLS := .venv/.tools
@@ -11,6 +11,17 @@ PIP := $(BIN)/python -m pip --disable-pip-version-check --quiet
 # The lock files are complete, so nothing is resolved: a newly released package
 # cannot change or break the installation.
 INSTALL := $(PIP) install --no-compile --no-deps --require-hashes
+VENV_WORKS := $(BIN)/python $(IS_SUPPORTED) 2>/dev/null && $(PIP) --version >/dev/null 2>&1
+# The version is checked first, so that an installation with an older Python stays intact.
+NEW_VENV = { \
+	"$(PYTHON)" $(IS_SUPPORTED) 2>/dev/null || { \
+		echo "Convenor needs Python 3.15 or newer. See Older systems in docs/install.md."; \
+		exit 1; }; \
+	"$(PYTHON)" -m venv --clear .venv || { \
+		rm -rf .venv; \
+		echo "Python cannot make a virtual environment here." \
+			"On Debian or Ubuntu: sudo apt install python3-venv"; \
+		exit 1; }; }
 
 # Allow bytecode caching even if the shell disables it, or every process recompiles.
 export PYTHONDONTWRITEBYTECODE :=
@@ -25,11 +36,7 @@ endif
 install: $(READY)  ## runtime dependencies: the bot, the demo, PDF, Word, charts, PostgreSQL
 
 $(READY): requirements.lock pyproject.toml
-	@test -n "$(PYTHON)" || { echo "Convenor needs Python 3.11 or newer."; exit 1; }
-	@test -f $@ && $(BIN)/python -m pip --version >/dev/null 2>&1 || \
-		$(PYTHON) -m venv --clear .venv || { rm -rf .venv; \
-		echo "Python cannot make a virtual environment here." \
-		"On Debian or Ubuntu: sudo apt install python3-venv"; exit 1; }
+	@test -f $@ && $(VENV_WORKS) || $(NEW_VENV)
 	$(INSTALL) -r requirements.lock
 	$(PIP) install --no-compile --no-deps --no-build-isolation -e .
 	$(PIP) check
@@ -155,11 +162,13 @@ LOCKS := requirements.lock requirements-dev.lock requirements-semantic.lock \
 NOT_RUNNING := $$(sed -n 's/^\([a-z0-9][^ =]*\)==.*/--no-emit-package \1/p' requirements.lock)
 PINS := sed -n 's/^\([a-z0-9][^ ]*==[^ ]*\).*/\1/p'
 # Every pin needs a wheel for these, so that installing never needs a compiler.
-PLATFORMS := x86_64-apple-darwin aarch64-apple-darwin x86_64-manylinux_2_28 aarch64-manylinux_2_28
+PLATFORMS := aarch64-apple-darwin x86_64-manylinux_2_28 aarch64-manylinux_2_28
+FIND_WHEELS := $(BIN)/uv pip install --dry-run --quiet --no-deps --target .venv/probe \
+	--only-binary :all: --python-platform
 
 # Does not install from the lock files, which may be behind pyproject.toml.
 lock:  ## pin every dependency by hash, without registry URLs, and report changes
-	@$(PIP) --version >/dev/null 2>&1 || $(PYTHON) -m venv --clear .venv
+	@$(VENV_WORKS) || $(NEW_VENV)
 	@$(PIP) install uv
 	@for lock in $(LOCKS); do \
 		$(PINS) $$lock >.venv/$$lock.before; done
@@ -174,9 +183,9 @@ lock:  ## pin every dependency by hash, without registry URLs, and report change
 	@for lock in $(LOCKS); do echo "$$lock:"; \
 		$(PINS) $$lock | diff .venv/$$lock.before - || true; done
 	@for platform in $(PLATFORMS); do echo "Checking the wheels for $$platform"; \
-		$(BIN)/uv pip install --dry-run --quiet --no-deps --target .venv/probe \
-		--only-binary :all: --python-platform $$platform \
-		$(LOCKS:%=-r %) || exit 1; done
+		$(FIND_WHEELS) $$platform $(LOCKS:%=-r %) || exit 1; done
+	@echo "Checking the wheels for Intel Macs, for which sentencepiece has none"
+	@$(FIND_WHEELS) x86_64-apple-darwin -r requirements.lock -r requirements-dev.lock
 
 clean:
 	rm -rf .venv build dist htmlcov .coverage* .mypy_cache .ruff_cache .pytest_cache

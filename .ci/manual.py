@@ -14,6 +14,7 @@ import re
 import shutil
 import signal
 import subprocess
+import sys
 import tempfile
 import time
 import urllib.request
@@ -27,7 +28,8 @@ FOLDER = "/srv/convenor"
 USER = "convenor"
 # Below the ports that the system hands out, which the tests use at the same time.
 PORT = "29127"
-PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
+SYSTEM_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
+PATH = f"{Path(sys.executable).parent}:{SYSTEM_PATH}"
 SLACK = """
 import json, sys
 from bot.playground.server import Playground

@@ -59,7 +59,8 @@ def revision_of(connection: sa.Connection) -> str | None:
     """Return the database's schema revision, or None if it is empty."""
     if not sa.inspect(connection).has_table(_VERSION.name):
         return None
-    return connection.scalar(sa.select(_VERSION.c.version_num))
+    revision: str | None = connection.scalar(sa.select(_VERSION.c.version_num))
+    return revision
 
 
 def present(database_url: str) -> str | None:

@@ -18,8 +18,8 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 90
     container:
-      # .ci/run installs Debian's packages, and 12 has the oldest supported Python.
-      image: debian:12
+      # .ci/run installs Debian's packages.
+      image: python:3.15-slim-bookworm
       # The crash tests leave orphans to reap, and the browser needs shared memory.
       options: --init --shm-size=1g
     env:

@@ -211,7 +211,7 @@ def _paragraphs(shape: Xml) -> Iterator[TextBlock]:
         if has_bullet or (is_list and f"{A}buNone" not in marks):
             depth = 1 if settings is None else max(int(settings.get("lvl", 0)), 0) + 1
         fonts = [run.find(f"{A}rPr") for run in paragraph.iterchildren(f"{A}r")]
-        styles = [{} if font is None else font.attrib for font in fonts]
+        styles = [{} if font is None else dict(font.attrib) for font in fonts]
         yield TextBlock(
             graphics.text_of(paragraph),
             depth=depth,

@@ -108,7 +108,8 @@ class Encoder:
 
     def _linear(self, states: Array, name: str) -> Array:
         product = self._weights[f"{name}.weight"] @ states.T
-        return product.T + self._weights[f"{name}.bias"]
+        biased: Array = product.T + self._weights[f"{name}.bias"]
+        return biased
 
     def _normalise(self, states: Array, name: str) -> Array:
         centred = states - states.mean(axis=-1, keepdims=True)

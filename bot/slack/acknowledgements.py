@@ -131,7 +131,7 @@ def _defer_view(
     submitted = request["view"]
     view = payload["view"]
     external_id = uuid.uuid4().hex
-    loading = _small_view(view, _LOADING) | {"external_id": external_id}
+    loading: Json = _small_view(view, _LOADING) | {"external_id": external_id}
     view_id = None
     if payload["response_action"] == "update":
         view_id = submitted.get("id")

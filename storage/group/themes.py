@@ -208,7 +208,7 @@ def _links() -> Iterator[_Link]:
                 yield key.parent
 
 
-def _select_latest(*selected: Any) -> sa.Select[Any]:
+def _select_latest(*selected: Any) -> sa.Select[*tuple[Any, ...]]:
     """Return a query over the themes of each practice's latest revision."""
     text = PracticeRevisionRow
     return (

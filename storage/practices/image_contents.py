@@ -44,7 +44,9 @@ def store(session: Session, sig_id: int, pictures: Sequence[Picture]) -> list[st
 def find(session: Session, sig_id: int, checksum_start: str) -> bytes | None:
     """Return the stored bytes whose checksum starts so."""
     query = sa.select(_STORED.c.content).filter_by(sig_id=sig_id)
-    return session.scalar(query.where(_STORED.c.sha256.startswith(checksum_start)))
+    query = query.where(_STORED.c.sha256.startswith(checksum_start))
+    content: bytes | None = session.scalar(query)
+    return content
 
 
 def all_checksums(session: Session, sig_id: int) -> Sequence[str]:

@@ -1,6 +1,6 @@
 """Loads practices with their content, links and consent in a single query."""
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from enum import Enum, auto
 from functools import cache
 from itertools import chain
@@ -195,7 +195,7 @@ def _statement(shape: FilterShape, revisions: _Revisions, *, by_form: bool) -> A
     cluster = tables.ClusterRow
     organisation = tables.OrganisationRow
     # Select plain columns: ORM entities take three times as long.
-    columns = chain(
+    columns: Iterable[Any] = chain(
         (own[name] for name in _RECORD),
         (
             _links_subquery(*_LINKS[name]) if name in _LINKS else getattr(text, name)
@@ -246,11 +246,12 @@ def _practice(row: Sequence[Any]) -> Practice:
         content[name] = (
             read(content[name], kind) if content[name] else FIELDS[name].default
         )
+    record["unknown"] = tuple(record["unknown"])
     consent = dict(zip(_CONSENT, row[_CONSENT_AT:_REST_AT], strict=True))
     rest = row[_REST_AT:]
     revision, newest, status, key, cluster, author, user_id, left_out, sponsor = rest
     return Practice(
-        **record | {"unknown": tuple(record["unknown"])},
+        **record,
         # An earlier revision is only loaded because it is the accepted one.
         status=status if revision == newest else PracticeStatus.ACCEPTED,
         revision=revision,

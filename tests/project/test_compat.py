@@ -18,6 +18,7 @@ from support.paths import ROOT
 # sys.modules for the rest of the process.
 EVERY_NAME = """
 import inspect, pkgutil, sys, warnings
+from annotationlib import Format, get_annotations
 from importlib import import_module
 from bot.compat import table
 
@@ -44,7 +45,7 @@ for old, new in table.moves().items():
         path, _, member = old.rpartition(".")
         cls, successor = pkgutil.resolve_name(path), new.rpartition(".")[2]
         is_declared = any(
-            successor in {*vars(base), *vars(base).get("__annotations__", ())}
+            successor in {*vars(base), *get_annotations(base, format=Format.STRING)}
             for base in cls.__mro__
         )
         if member not in vars(cls):

@@ -141,7 +141,7 @@ def read_meeting(
     moment = zones.resolve(wall, zone)
     title = form.line("title", TITLE_LIMIT, missing="Please enter a title.")
     message = "Enter a duration in minutes, from"
-    details = start_fields(moment) | {
+    details: dict[str, Any] = start_fields(moment) | {
         "title": title or "",
         "zone": zone,
         "duration_minutes": _number(form, "duration", DURATION_RANGE, message),

@@ -84,14 +84,14 @@ def test_form_decodes_alike_in_every_encoding(country, write):
 
 @pytest.mark.extended
 def test_ambiguous_encoding_offers_both_candidates():
-    data = "## Title\nSainte-Hélène".encode("cp1252")
+    data = "## Title\nHélène".encode("cp1252")
 
     result = read("form.md", data, QUESTIONS)
 
     assert not result.is_valid
     assert [candidate.word for candidate in result.encodings] == [
-        "Sainte-Hélčne",
-        "Sainte-Hélène",
+        "Hélčne",
+        "Hélène",
     ]
     for candidate in result.encodings:
         chosen = read("form.md", data, QUESTIONS, page=candidate.page)
@@ -102,7 +102,7 @@ def test_ambiguous_encoding_offers_both_candidates():
 @pytest.mark.parametrize(
     ("data", "page", "message"),
     [
-        ("Sainte-Hélène".encode("cp1252"), None, "“Sainte-Hélčne” or “Sainte-Hélène”"),
+        ("Hélène".encode("cp1252"), None, "“Hélčne” or “Hélène”"),
         ("Õde töötab Põlvas\nja ".encode() + b"V\xf5rus", None, "line 2 is .* “V.rus”"),
         (b"\xff\xfe\x00", None, "incomplete or damaged"),
         (b"\x81\x8d\xff", None, "can't read the characters"),

@@ -128,17 +128,17 @@ def test_incomplete_form_can_be_imported(slack, convenor):
 
 def test_ambiguous_encoding_is_chosen_by_button(slack, convenor):
     member = slack.person("UMEMBER")
-    data = "## Title\nSainte-Hélène".encode("cp1252")
+    data = "## Title\nHélène".encode("cp1252")
 
     post = send_file(slack, member, data=data, answer="Which spelling is right?")
     assert "Import" not in str(post.blocks)
-    member.press(post, "Sainte-Hélène")
-    slack.wait_until(lambda: direct_messages(member, "Sainte-Hélène. Still needed"))
-    member.press(direct_messages(member, "Sainte-Hélène. Still needed")[-1], "Import")
+    member.press(post, "Hélène")
+    slack.wait_until(lambda: direct_messages(member, "Hélène. Still needed"))
+    member.press(direct_messages(member, "Hélène. Still needed")[-1], "Import")
     slack.wait_until(lambda: direct_messages(member, "*1 draft has been saved.*"))
 
     (draft,) = drafts(convenor)
-    assert draft.content.title == "Sainte-Hélène"
+    assert draft.content.title == "Hélène"
     assert slack.complaints == []
 
 

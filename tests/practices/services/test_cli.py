@@ -144,15 +144,15 @@ def test_missing_answers_and_encoding_note_are_listed(run, database, tmp_path):
 
 def test_ambiguous_encoding_needs_option(run, database, tmp_path):
     path = tmp_path / "form.md"
-    path.write_bytes("## Title\nSainte-Hélène".encode("cp1252"))
+    path.write_bytes("## Title\nHélène".encode("cp1252"))
     argv = ("practice", "import", path, "--sponsor", "cl-ee", "--yes")
 
     ambiguous = run(*argv)
     explicit = run(*argv, "--encoding", "cp1252")
 
     assert ambiguous.exit_code == 1
-    assert "“Sainte-Hélène”: --encoding cp1252" in ambiguous.output
-    assert "Draft saved: Sainte-Hélène" in explicit.stdout
+    assert "“Hélène”: --encoding cp1252" in ambiguous.output
+    assert "Draft saved: Hélène" in explicit.stdout
 
 
 def test_failures_are_explained(run, form, sample_sqlite, tmp_path):

@@ -76,7 +76,7 @@ _AROUND_WORDS = set("\u2018\u2019\u201a\u201c\u201d\u201e«»\u2039\u203a¿¡\u2
 _GREEK = "\u0370"  # the first non-Latin code point
 _INSIDE_WORDS = {"\u2019", "\u2013"}
 # The factor by which the best candidate must beat the runner-up.
-_CONFIDENCE_MARGIN = 1.2
+_CONFIDENCE_MARGIN = 1.35
 # Most files come from Windows.
 _WINDOWS = {page for page in CODE_PAGES if page.startswith("cp125")}
 _NON_WINDOWS_WEIGHT = 0.75
