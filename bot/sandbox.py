@@ -28,14 +28,12 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from functools import wraps
 from pathlib import Path
-from typing import Any, ParamSpec, TypeVar
+from typing import Any
 
 from bot.domain.common.errors import ConvenorError, InvalidInputError, UnavailableError
 from bot.memory import VIRTUAL, budget, process_megabytes, release_unused
 
 logger = logging.getLogger(__name__)
-P = ParamSpec("P")
-T = TypeVar("T")
 
 CPU_SECONDS = 30
 # With the bot itself and the search model, the largest upload then fits the budget.
@@ -96,7 +94,9 @@ class Sandbox:
         self._idle: list[_Child] = []
         atexit.register(self.close)
 
-    def run(self, function: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs) -> T:
+    def run[**P, T](
+        self, function: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs
+    ) -> T:
         """Call a module-level function in a child, and return or raise what it does.
 
         Its arguments and its result must be picklable.
@@ -127,7 +127,7 @@ class Sandbox:
         while child := self._pop_idle():
             child.close()
 
-    def _pop_idle(self) -> "_Child | None":
+    def _pop_idle(self) -> _Child | None:
         with suppress(IndexError):
             return self._idle.pop()
         return None
@@ -181,7 +181,7 @@ class _Child:
             pickle.dump(job, requests)
             requests.flush()
             response: tuple[bytes, bool] = pickle.load(responses)  # noqa: S301 - as above
-        except (OSError, EOFError, pickle.UnpicklingError):
+        except OSError, EOFError, pickle.UnpicklingError:
             code = self._process.wait()
             logger.warning("The process that read a file ended with %s.", code)
             if code in _KILLED_BY_LIMIT:
@@ -205,7 +205,7 @@ _quick = Sandbox(seconds=_QUICK_SECONDS, megabytes=_QUICK_MEGABYTES, children=1)
 _heavy = Sandbox(children=1)
 
 
-def run(function: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs) -> T:
+def run[**P, T](function: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs) -> T:
     """Like ``Sandbox.run``, but within the memory budget."""
     if _in_child.is_set():
         return function(*args, **kwargs)
@@ -227,12 +227,12 @@ def exclusive() -> Iterator[None]:
         yield
 
 
-def run_on_text(function: Callable[[str], T], text: str) -> T:
+def run_on_text[T](function: Callable[[str], T], text: str) -> T:
     """Like ``run``, but parse a short text here: a modal cannot wait for a child."""
     return function(text) if len(text) <= _SHORT_TEXT else run(function, text)
 
 
-def isolated(function: Callable[P, T]) -> Callable[P, T]:
+def isolated[**P, T](function: Callable[P, T]) -> Callable[P, T]:
     """Decorate a module-level parser so that every call of it goes through ``run``."""
 
     @wraps(function)
@@ -273,7 +273,7 @@ def limited(file_bytes: int) -> Iterator[None]:
     signal.setitimer(signal.ITIMER_PROF, CPU_SECONDS * (1 + size))
     try:
         yield
-    except (_OutOfTime, MemoryError):
+    except _OutOfTime, MemoryError:
         raise LimitExceededError from None
     finally:
         signal.setitimer(signal.ITIMER_PROF, 0)
@@ -321,14 +321,14 @@ def _run_job(job: bytes) -> bytes:
         response = _dumps((function(*args, **kwargs), None))
         if len(response) <= _MAX_RESULT_BYTES:
             return response
-    except (MemoryError, RecursionError):
+    except MemoryError, RecursionError:
         pass  # answered below, once the traceback has let go of the memory
     except Exception as error:  # noqa: BLE001 - raised again in the parent
         if not isinstance(error, ConvenorError):
             error.add_note("".join(traceback.format_tb(error.__traceback__)))
         try:
             return _dumps((None, error))
-        except (pickle.PicklingError, TypeError, AttributeError):
+        except pickle.PicklingError, TypeError, AttributeError:
             return _dumps((None, RuntimeError(type(error).__name__)))
     return _dumps((None, LimitExceededError()))
 

@@ -2,7 +2,7 @@
 
 import re
 from pathlib import Path
-from typing import Annotated, Any, TypeVar
+from typing import Annotated, Any
 from urllib.parse import unquote, urlsplit
 from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
@@ -36,9 +36,6 @@ _PREFIXES = {
 }
 _OFF = {"off", "no", "none", "false", "0"}
 _LEVELS = {"DEBUG", "INFO", "WARNING", "ERROR"}
-
-
-_Kind = TypeVar("_Kind", bound="DatabaseSettings")
 
 
 class SettingsError(ConvenorError):
@@ -168,7 +165,7 @@ class Settings(DatabaseSettings):
     def _zone(cls, value: str) -> str:
         try:
             ZoneInfo(value)
-        except (ZoneInfoNotFoundError, ValueError, OSError):
+        except ZoneInfoNotFoundError, ValueError, OSError:
             raise ValueError("must be a time zone such as Europe/Brussels") from None
         return value
 
@@ -227,7 +224,7 @@ class Settings(DatabaseSettings):
         return value.upper()
 
     @model_validator(mode="after")
-    def _oauth(self) -> "Settings":
+    def _oauth(self) -> Settings:
         if self.slack_bot_token is not None:
             return self
         if not self.slack_client_id:
@@ -246,7 +243,7 @@ class Settings(DatabaseSettings):
         return self
 
     @model_validator(mode="after")
-    def _tokens(self) -> "Settings":
+    def _tokens(self) -> Settings:
         # Other servers that speak Slack's protocol may name tokens as they like.
         is_slack = self.slack_api_url == SLACK_API_URL
         for name, prefix in _PREFIXES.items():
@@ -320,7 +317,9 @@ def load_templates_folder(env_file: Path | None = Path(".env")) -> Path | None:
     return load_without_slack(env_file).convenor_templates
 
 
-def _read(kind: type[_Kind], env_file: Path | None, values: dict[str, Any]) -> _Kind:
+def _read[Kind: DatabaseSettings](
+    kind: type[Kind], env_file: Path | None, values: dict[str, Any]
+) -> Kind:
     try:
         return kind(_env_file=env_file, **values)
     except ValidationError as error:

@@ -44,7 +44,7 @@ def running_bot_problems(settings: Settings) -> list[str] | None:
         ) as connection:
             connection.request("GET", "/readyz")
             body = json.loads(connection.getresponse().read(_MAX_RESPONSE_BYTES))
-    except (OSError, HTTPException, ValueError):
+    except OSError, HTTPException, ValueError:
         return None
     if isinstance(body, dict) and body.keys() == {"ready", "problems"}:
         return list(body["problems"])

@@ -12,7 +12,7 @@ def export_library_settings() -> None:
     """Export settings such as HF_HOME, unless the environment already has them."""
     try:
         values = dotenv_values(".env")
-    except (OSError, UnicodeDecodeError):
+    except OSError, UnicodeDecodeError:
         return  # a command that needs the file explains what is wrong with it
     for name, value in values.items():
         if value and name.startswith(_LIBRARY_PREFIXES):

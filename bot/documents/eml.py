@@ -49,10 +49,10 @@ def read_message(data: bytes) -> Document:
             return Document(source=subject, omissions=omissions)
         try:
             text = content.decode(body.get_content_charset() or "utf-8")
-        except (LookupError, ValueError):  # mail programs often declare it wrongly
+        except LookupError, ValueError:  # mail programs often declare it wrongly
             text = decode(content, _PASTE_HINT).text
     # The header parser raises all of these on malformed input.
-    except (MessageError, LookupError, ValueError, AttributeError, RecursionError):
+    except MessageError, LookupError, ValueError, AttributeError, RecursionError:
         raise file_error(f"This email is damaged. {_PASTE_HINT}") from None
     if body.get_content_subtype() == "html":
         text = read_html(text)
@@ -66,7 +66,7 @@ def read_html(html: str) -> str:
         reader.feed(html)
         reader.close()
     # html.parser raises these for a malformed declaration.
-    except (AssertionError, ValueError):
+    except AssertionError, ValueError:
         raise file_error(f"This file is damaged. {_PASTE_HINT}") from None
     reader.end_row()
     return as_text(reader.blocks)

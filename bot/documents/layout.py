@@ -35,7 +35,7 @@ class Box(NamedTuple):
     top: float
 
     @classmethod
-    def around(cls, boxes: Sequence["Box"]) -> "Box":
+    def around(cls, boxes: Sequence[Box]) -> Box:
         """Return the smallest box that contains all the others."""
         return cls(
             min(box.left for box in boxes),
@@ -54,7 +54,7 @@ class Box(NamedTuple):
         """The horizontal centre."""
         return (self.left + self.right) / 2
 
-    def shares_column(self, other: "Box") -> bool:
+    def shares_column(self, other: Box) -> bool:
         """Whether the boxes overlap horizontally."""
         return self.left < other.right and other.left < self.right
 

@@ -125,7 +125,7 @@ class Offer:
         """Return whether it is open on that day."""
         return self.state is OfferState.OPEN and self.until >= day
 
-    def reopen(self, day: date) -> "Offer":
+    def reopen(self, day: date) -> Offer:
         """Return an open copy, with a new expiry date if the old one has passed."""
         until = self.until if self.until >= day else default_until(day)
         return replace(self, state=OfferState.OPEN, until=until)
@@ -255,7 +255,7 @@ class Introduction:
         """Return a side's answer, if any."""
         return self.need_answer if side is OfferKind.NEED else self.offer_answer
 
-    def answer(self, side: OfferKind, now: datetime, *, yes: bool) -> "Introduction":
+    def answer(self, side: OfferKind, now: datetime, *, yes: bool) -> Introduction:
         """Return a copy with a side's answer; repeating an answer changes nothing.
 
         Raises:
@@ -275,7 +275,7 @@ class Introduction:
 
     def with_contacts(
         self, *, need_person_id: int | None, offer_person_id: int | None
-    ) -> "Introduction":
+    ) -> Introduction:
         """Return a copy with the current contacts, dropping a former one's answer."""
         if self.is_settled:
             return self

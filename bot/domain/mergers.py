@@ -3,7 +3,6 @@
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
-from typing import TypeVar
 
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.names import are_same, keys, same_as
@@ -13,7 +12,6 @@ from bot.domain.common.text import digest, length_error, normalise, normalise_li
 from bot.domain.group.clusters import Cluster, Hub, OrganisationStatus
 from bot.domain.group.successions import Lineage, SuccessionKind, SuccessionPlan
 
-T = TypeVar("T")
 MAX_NAME = 150
 MAX_NOTE = 300
 MAX_NEW = 10
@@ -82,7 +80,7 @@ class SuccessionPreview:
         return digest(repr(self))[:16]
 
 
-def heir(kind: SuccessionKind, names: Sequence[T], chosen: int | None) -> T | None:
+def heir[T](kind: SuccessionKind, names: Sequence[T], chosen: int | None) -> T | None:
     """Return the successor that inherits items needing a single owner."""
     if kind is not SuccessionKind.SPLIT:
         return names[0]
@@ -142,7 +140,7 @@ def combined_hubs(parents: Sequence[Cluster]) -> tuple[Hub, ...]:
     return tuple(by_city.values())
 
 
-def _common_value(values: Sequence[T]) -> T | None:
+def _common_value[T](values: Sequence[T]) -> T | None:
     first = values[0]
     return first if all(value == first for value in values) else None
 

@@ -108,7 +108,7 @@ class SearchModel:
             pickle.dump((method, arguments), process.stdin)
             process.stdin.flush()
             return pickle.load(process.stdout)  # noqa: S301 - from our own child
-        except (OSError, ValueError, EOFError, pickle.UnpicklingError):
+        except OSError, ValueError, EOFError, pickle.UnpicklingError:
             was_stopped = self._process is not process
             self.stop()
             if was_stopped or not is_new:  # a new process may well succeed

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
-from typing import Protocol, TypeVar
+from typing import Protocol
 
 from bot.domain.common.clock import Clock
 from bot.domain.common.outbox import MessageKind, OutboxMessage
@@ -14,14 +14,13 @@ from storage.common.database import Database
 from templates.common.help import HelpLine
 from templates.common.messages import Post
 
-T = TypeVar("T")
 # None: the message is no longer relevant.
 MessageRenderer = Callable[[Database, OutboxMessage], Post | None]
 # Finds the message that a later one updates; None if there is none.
 EarlierMessageFinder = Callable[[Database, OutboxMessage], OutboxMessage | None]
 
 
-def renderer(
+def renderer[T](
     find: Callable[[Database, OutboxMessage], T | None], view: Callable[[T], Post]
 ) -> MessageRenderer:
     """Return a renderer that loads the data of a message and passes it to a view."""

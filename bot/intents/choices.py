@@ -33,7 +33,7 @@ class Choice(NamedTuple):
     label: str
     unmatched: str = ""
 
-    def with_title(self, named: NamedAction) -> "Choice":
+    def with_title(self, named: NamedAction) -> Choice:
         """Add a record's title to its reference in the label."""
         if named.title in self.label:
             return self

@@ -45,7 +45,7 @@ class Meaning:
     has_lost_typography: bool
 
     @classmethod
-    def between(cls, text: str, draft: str) -> "Meaning":
+    def between(cls, text: str, draft: str) -> Meaning:
         """Note whether all line breaks, or most curly quotes and dashes, are gone."""
         old = set(draft.split())
         new = set(text.split())
@@ -98,7 +98,7 @@ def _split(chunk: str) -> list[str]:
 
 
 @cache
-def _parser(*skipped: str) -> "MarkdownIt":
+def _parser(*skipped: str) -> MarkdownIt:
     from templates.whitepaper.documents import handwritten  # noqa: PLC0415 - not at the start
 
     parser = handwritten.markdown_parser().enable("html_block")

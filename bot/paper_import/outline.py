@@ -126,7 +126,7 @@ class Outline:
     parts: tuple[Part, ...]
 
     @classmethod
-    def of(cls, parts: Iterable[Part]) -> "Outline":
+    def of(cls, parts: Iterable[Part]) -> Outline:
         """Return the outline, noting which chapter and group each part is in."""
         nested = []
         chapter = ""

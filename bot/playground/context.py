@@ -179,7 +179,7 @@ class SimulatorContext:
     # Errors in the bot's responses that Slack would ignore silently.
     complaints: list[str] = field(default_factory=list)
     # Other workspaces that are served at the same Web API URL.
-    neighbours: list["SimulatorContext"] = field(default_factory=list)
+    neighbours: list[SimulatorContext] = field(default_factory=list)
 
     def emit(self, event: Json) -> DeliveryAttempt | None:
         """Deliver an event if the app subscribes to it and has the scope for it."""

@@ -231,7 +231,7 @@ class Args(dict[str, Any]):
         """
         try:
             value = int(self.get(name, default))
-        except (TypeError, ValueError):
+        except TypeError, ValueError:
             raise SlackError("invalid_limit") from None
         if not 0 <= value <= maximum:
             raise SlackError("invalid_limit")

@@ -92,7 +92,7 @@ class SlackMessage:
     attachments: list[Json] = field(default_factory=list)
     thread_ts: str | None = None
     metadata: Json | None = None
-    files: list["SlackFile"] = field(default_factory=list)
+    files: list[SlackFile] = field(default_factory=list)
     edited: str | None = None
     ephemeral_to: str | None = None
     bot_id: str | None = None
@@ -103,7 +103,7 @@ class SlackMessage:
         """Whether only one user can see the message."""
         return self.ephemeral_to is not None
 
-    def snapshot(self) -> "SlackMessage":
+    def snapshot(self) -> SlackMessage:
         """Return a copy that is unaffected by later edits."""
         return copy.copy(self)
 

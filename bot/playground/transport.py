@@ -9,12 +9,11 @@ from collections.abc import Callable, Coroutine
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 
 import uvicorn
 from starlette.applications import Starlette
 
-Result = TypeVar("Result")
 PeerAddress = tuple[str, int] | None  # a connection's peer address
 logger = logging.getLogger(__name__)
 
@@ -118,7 +117,7 @@ class LoopbackServer:
         if self._loop is not None:
             self._loop.call_soon_threadsafe(function, *args)
 
-    def run(self, coroutine: Coroutine[Any, Any, Result]) -> Result:
+    def run[Result](self, coroutine: Coroutine[Any, Any, Result]) -> Result:
         """Run a coroutine in the loop from another thread and wait for it."""
         if self._loop is None or threading.current_thread() is self._thread:
             coroutine.close()

@@ -11,7 +11,7 @@ import urllib.request
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 
 from slack_sdk import WebClient
 from slack_sdk.errors import SlackApiError, SlackRequestError
@@ -20,7 +20,6 @@ from bot.slack import errors
 from templates.common.files import OutgoingFile
 
 logger = logging.getLogger(__name__)
-T = TypeVar("T")
 _PAUSES = (0.2, 1, 3)
 # Waiting blocks a thread, so a rate limit of a minute, say, is left to the caller.
 _MAX_WAIT_SECONDS = 30
@@ -81,7 +80,7 @@ def _is_shared(client: WebClient, file_id: str) -> bool:
     return False
 
 
-def _with_retries(step: Callable[[], T]) -> T:
+def _with_retries[T](step: Callable[[], T]) -> T:
     for pause in _PAUSES:
         try:
             return step()

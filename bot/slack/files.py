@@ -317,7 +317,7 @@ def _try_download(
         with opener.open(request, timeout=client.timeout) as response:
             kind = response.headers.get_content_type()
             data: bytes = response.read(MAX_BYTES + 1)
-    except (IncompleteRead, ConnectionResetError):
+    except IncompleteRead, ConnectionResetError:
         return None
     except urllib.error.HTTPError as error:
         code = error.code

@@ -2,17 +2,15 @@
 
 import time
 from collections.abc import Callable, Collection
-from typing import TypeVar
 
 from bot.slack import errors
 
-T = TypeVar("T")
 # A single failure is barely noticed, and an outage of ten seconds is still bridged.
 _PAUSE_SECONDS = (0.05, 0.1, 0.2, 0.4, 0.8, 1.5, 3.0, 6.0)
 _MAX_TOTAL_SECONDS = 130.0  # enough for two rate limit windows
 
 
-def with_retries(call: Callable[[], T], *, also_on: Collection[str] = ()) -> T:
+def with_retries[T](call: Callable[[], T], *, also_on: Collection[str] = ()) -> T:
     """Call Slack, retrying after temporary errors and those in ``also_on``.
 
     Waits as long as a rate limit requires. The last error is raised.

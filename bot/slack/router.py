@@ -7,7 +7,7 @@ from contextlib import contextmanager, suppress
 from dataclasses import dataclass, replace
 from datetime import date
 from functools import cached_property, partial
-from typing import Any, ParamSpec, TypeVar
+from typing import Any
 
 from slack_bolt import Args, Respond
 from slack_sdk.models.views import View
@@ -52,9 +52,6 @@ from templates.common.messages import Post, paragraph
 
 _NO_VIEW = "none"
 
-P = ParamSpec("P")
-T = TypeVar("T")
-V = TypeVar("V", bound=Parsable)
 AfterAck = Callable[[], None]
 
 
@@ -99,7 +96,7 @@ class Request:
         action = self.args.body["actions"][0]
         return str((action.get("selected_option") or action).get("value") or "")
 
-    def value_as(self, kind: type[V]) -> V:
+    def value_as[V: Parsable](self, kind: type[V]) -> V:
         """Read the button's value, or raise ``MalformedValueError``."""
         return kind.parse(self.value)
 
@@ -162,11 +159,11 @@ class Request:
         """Today's date in the time zone of the caller's group."""
         return today(self.deps.clock, self.caller.sig)
 
-    def for_group(self, sig_id: int | None) -> "Request":
+    def for_group(self, sig_id: int | None) -> Request:
         """Return the same request, scoped to the given group."""
         return replace(self, sig_id=sig_id, known_caller=None)
 
-    def with_payload(self, body: dict[str, Any]) -> "Request":
+    def with_payload(self, body: dict[str, Any]) -> Request:
         """Return a request with another payload, so that an event can be replied to."""
         args = copy.copy(self.args)
         args.body = body
@@ -186,16 +183,22 @@ class Request:
         """Pass a file, or pasted text, to the handler for its kind."""
         self.listeners.kind_of(file).handler(self.args, sender, file)
 
-    def run(self, use_case: UseCase[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
+    def run[**P, T](
+        self, use_case: UseCase[P, T], *args: P.args, **kwargs: P.kwargs
+    ) -> T:
         """Run a use case as the caller, without waking the outbox worker."""
         with _kept_if_unconfirmed(self):
             return use_case(self.deps.db, self.deps.clock, self.caller, *args, **kwargs)
 
-    def read(self, use_case: UseCase[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
+    def read[**P, T](
+        self, use_case: UseCase[P, T], *args: P.args, **kwargs: P.kwargs
+    ) -> T:
         """Run a query as the caller."""
         return self.run(use_case, *args, **kwargs)
 
-    def save(self, use_case: UseCase[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
+    def save[**P, T](
+        self, use_case: UseCase[P, T], *args: P.args, **kwargs: P.kwargs
+    ) -> T:
         """Run a use case, then wake the outbox worker to send its notifications."""
         result = self.run(use_case, *args, **kwargs)
         press = presses.press_of(self.args)

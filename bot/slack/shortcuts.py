@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import replace
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 
 from slack_sdk.models.views import View
 
@@ -19,7 +19,6 @@ from bot.slack.scopes import ACTION_SHORTCUT, MEETING_SHORTCUT
 from templates.common import messages
 from templates.overview import conversation
 
-T = TypeVar("T")
 GROUP = "group"
 _OWN_MESSAGE = "That's one of my own messages. Please choose another."
 NOT_A_MEMBER = "You're no longer in this group."
@@ -50,7 +49,7 @@ def in_group(request: Request, sig_id: int) -> Request:
     return replace(request, known_caller=member)
 
 
-def read(
+def read[T](
     request: Request,
     parse: Callable[..., T],
     mentioned: Callable[[Mapping[str, Any]], Iterable[str]],

@@ -1,7 +1,7 @@
 """Buttons that name their group, so that they work outside its channel."""
 
 from contextlib import suppress
-from typing import Protocol, TypeVar
+from typing import Protocol
 
 from bot.domain.common.errors import ConvenorError
 from bot.services.group import members
@@ -15,10 +15,7 @@ class _NamesGroup(Parsable, Protocol):
     def sig_id(self) -> int: ...
 
 
-V = TypeVar("V", bound=_NamesGroup)
-
-
-def group_button(request: Request, kind: type[V]) -> tuple[Request, V]:
+def group_button[V: _NamesGroup](request: Request, kind: type[V]) -> tuple[Request, V]:
     """Return the request in the pressed button's group, and the button's value."""
     value = request.value_as(kind)
     return request.for_group(value.sig_id), value

@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from functools import partial
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 from slack_sdk.models.views import View
 
@@ -17,17 +17,16 @@ from templates.common.messages import Post, sentence
 from templates.group import registers as register_views
 
 COMMAND = "/sig"
-C = TypeVar("C", bound=RecordCard[Any])
-RecordHandler = Callable[[Request, C], None]
+type RecordHandler[C] = Callable[[Request, C], None]
 Save = Callable[..., Any]
 # Builds a record's form, or a blank one, after checking permissions.
-FormBuilder = Callable[[Request, RecordModalState, C | None], View]
+type FormBuilder[C] = Callable[[Request, RecordModalState, C | None], View]
 # Rebuilds the form after an edit conflict.
 FormRebuilder = Callable[[Request, RecordModalState, EditResult[Any]], View]
 
 
 @dataclass(frozen=True, kw_only=True)
-class RegisterHandlers(Generic[C]):
+class RegisterHandlers[C: RecordCard[Any]]:
     """Binds one register's use cases to its views; ``C`` is the record's card type.
 
     ``own`` finds the record that `edit` without a name refers to. ``words`` maps

@@ -1,7 +1,6 @@
 """Looks up what a request in plain words may refer to."""
 
 from functools import partial
-from typing import ParamSpec, TypeVar
 
 from bot.domain.common.errors import (
     NotAllowedError,
@@ -24,17 +23,14 @@ from handlers.group.names import slack_names
 from handlers.overview import offers
 from templates.whitepaper.documents.export import reading_format
 
-P = ParamSpec("P")
-T = TypeVar("T")
 
-
-def read_if_allowed(
+def read_if_allowed[**P, T](
     request: Request, use_case: UseCase[P, T], *args: P.args, **kwargs: P.kwargs
 ) -> T | None:
     """Run a query; None if its subject doesn't exist or the user may not see it."""
     try:
         return request.read(use_case, *args, **kwargs)
-    except (NotAllowedError, NotFoundError):
+    except NotAllowedError, NotFoundError:
         return None
 
 

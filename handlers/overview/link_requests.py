@@ -3,7 +3,6 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from http import HTTPStatus
-from typing import ParamSpec, TypeVar
 
 from bot.domain.common.errors import InvalidInputError, NotFoundError
 from bot.domain.group.mailboxes import LinkPurpose, SignedLink
@@ -16,8 +15,6 @@ from templates.email.messages import EmailLinks
 from templates.overview.link_pages import WebPage
 from templates.practices import sentence_menus
 
-P = ParamSpec("P")
-T = TypeVar("T")
 _EMPTY = "Please give an answer, or use the other button to skip this."
 
 
@@ -38,7 +35,9 @@ class LinkRequest:
         keys = (key.partition(":") for key in self.values)
         return tuple(value for group, _, value in keys if group == name)
 
-    def run(self, use_case: UseCase[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
+    def run[**P, T](
+        self, use_case: UseCase[P, T], *args: P.args, **kwargs: P.kwargs
+    ) -> T:
         """Run a use case as the link's owner; wake the outbox after a submission."""
         result = use_case(self.deps.db, self.deps.clock, self.caller, *args, **kwargs)
         if self.values:

@@ -198,7 +198,7 @@ def _batch_size(table: sa.Table) -> int:
 
 def _rows_of(
     archive: ZipFile, manifest: ArchiveManifest, table: sa.Table
-) -> Generator[Any, None, None]:
+) -> Generator[Any]:
     """Yield a table's rows. Only a group's export may lack a table."""
     if manifest.made_at and table.name not in manifest.rows:
         reason = f"the table {table.name} is missing or incomplete"
@@ -292,7 +292,7 @@ def _rows(
     try:
         for row in connection.execute(query).mappings():
             yield {name: _to_json(value) for name, value in row.items()}
-    except (TypeError, ValueError):  # SQLite does not notice a garbled date or JSON
+    except TypeError, ValueError:  # SQLite does not notice a garbled date or JSON
         raise NotSavedError(f"I couldn't read {table.name}: {DAMAGED_FILE}") from None
 
 

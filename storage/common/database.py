@@ -165,7 +165,7 @@ class Database:
                 session.commit()
 
     @contextmanager
-    def shared_transaction(self, *, is_saved: bool) -> Iterator["Database"]:
+    def shared_transaction(self, *, is_saved: bool) -> Iterator[Database]:
         """Run several use cases in one transaction; a dry run unless ``is_saved``."""
         with self.begin() as session:
             yield _SharedTransaction(session)

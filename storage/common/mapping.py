@@ -6,7 +6,7 @@ identifiers, so that is left to the caller or to ``exchange/rows.py``.
 
 from collections.abc import Collection
 from dataclasses import Field, asdict, fields
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 from sqlalchemy import JSON
 
@@ -19,7 +19,6 @@ from bot.domain.common.records import (
     cache_by_type,
 )
 
-T = TypeVar("T")
 # Columns that the row manages itself.
 _MANAGED_COLUMNS = {"id", "version"}
 
@@ -67,7 +66,7 @@ def _binding(field: Field[Any], table: Any) -> ColumnBinding | None:
     )
 
 
-def record_of(kind: type[T], /, *rows: Any, **others: Any) -> T:
+def record_of[T](kind: type[T], /, *rows: Any, **others: Any) -> T:
     """Build a record from one or more rows; earlier rows take precedence.
 
     ``others`` supplies or overrides fields.

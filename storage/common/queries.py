@@ -11,7 +11,7 @@ from collections import defaultdict, namedtuple
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import is_dataclass
 from functools import cache, cached_property, partial, wraps
-from typing import Any, Generic, TypeVar, cast
+from typing import Any, cast
 
 import sqlalchemy as sa
 from sqlmodel import Session
@@ -21,9 +21,6 @@ from storage.common.conditions import FilterShape, conditions, split_filters
 from storage.common.mapping import record_of
 from storage.common.statements import lock_rows
 
-R = TypeVar("R")
-K = TypeVar("K")
-Loader = TypeVar("Loader", bound=Callable[..., object])
 # A named tuple of a table's columns and any that its query adds.
 Row = Any
 # The session.info key of the result cache, set for transactions that read a single
@@ -34,7 +31,7 @@ RESULT_CACHE = "answers"
 ONE = sa.literal_column("1", sa.Integer)
 
 
-class TableQuery(Generic[R]):
+class TableQuery[R]:
     """A query on one table; ``make`` is a record type or a row converter.
 
     ``order`` lists columns, with a minus for descending; ties are broken by primary
@@ -143,7 +140,7 @@ class TableQuery(Generic[R]):
         )
 
 
-class Repository(Generic[R]):
+class Repository[R]:
     """Access to a table's records within a group, identified by the column ``key``.
 
     ``load`` returns the records that match filters. ``missing`` is the not-found
@@ -184,7 +181,7 @@ class Repository(Generic[R]):
         return self.get(session, sig_id, key)
 
 
-def cached_in_reads(load: Loader) -> Loader:
+def cached_in_reads[Loader: Callable[..., object]](load: Loader) -> Loader:
     """Cache a loader's result, which must be immutable, for a read transaction."""
 
     @wraps(load)
@@ -198,7 +195,7 @@ def cached_in_reads(load: Loader) -> Loader:
     return cast("Loader", cached)
 
 
-def linked(link: Any, name: R) -> TableQuery[R]:
+def linked[R](link: Any, name: R) -> TableQuery[R]:
     """Return a query for the names linked by ``add_links``, filterable by group."""
     to: Any = name
     ends = {"to": (link, to), "sig_id": (link, to.class_.sig_id)}
@@ -210,19 +207,21 @@ def through(link: Any, *targets: Any) -> dict[str, Any]:
     return {target.key: (link, target) for target in targets}
 
 
-def first_or_raise(found: Sequence[R], missing: str) -> R:
+def first_or_raise[R](found: Sequence[R], missing: str) -> R:
     """Return the first result, or raise ``NotFoundError(missing)``."""
     if not found:
         raise NotFoundError(missing)
     return found[0]
 
 
-def column(session: Session, of: R, /, **where: Any) -> list[R]:
+def column[R](session: Session, of: R, /, **where: Any) -> list[R]:
     """Return one column of the matching rows, in primary key order."""
     return [value for (value,) in columns(session, of, **where)]
 
 
-def pairs(session: Session, key: K | None, value: R, /, **where: Any) -> dict[K, R]:
+def pairs[K, R](
+    session: Session, key: K | None, value: R, /, **where: Any
+) -> dict[K, R]:
     """Return one column keyed by another, skipping null keys."""
     rows = columns(session, key, value, **where)
     return {k: v for k, v in rows if k is not None}

@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterable, Mapping
 from dataclasses import fields
 from functools import cache
 from operator import attrgetter, itemgetter
-from typing import Any, TypeVar
+from typing import Any
 
 from sqlalchemy import bindparam
 from sqlmodel import Session, select
@@ -36,7 +36,6 @@ from storage.tables import (
     WhitePaperRow,
 )
 
-R = TypeVar("R")
 # The table and identifying column of each list.
 TABLES: Mapping[str, tuple[Any, str]] = {
     "sources": (SourceRow, "key"),
@@ -128,7 +127,7 @@ class GroupRows:
         """Return a table's rows, grouped by a foreign key column."""
         return _grouped(self.all(link.class_, *order), link.key)
 
-    def record(self, kind: type[R], /, *rows: Any, **others: Any) -> R:
+    def record[R](self, kind: type[R], /, *rows: Any, **others: Any) -> R:
         """Build a record from rows or domain values, converting ids to keys.
 
         ``others`` supplies or overrides fields.
@@ -140,7 +139,7 @@ class GroupRows:
                     others[binding.field] = names.get(getattr(row, binding.column))
         return record_of(kind, *rows, **others)
 
-    def parts(
+    def parts[R](
         self, kind: type[R], link: Any, *order: str
     ) -> defaultdict[int, tuple[R, ...]]:
         """Return a table's rows as records, grouped by parent id."""

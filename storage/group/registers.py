@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
-from typing import Any, TypeVar
+from typing import Any
 
 from sqlmodel import Session
 
@@ -12,11 +12,8 @@ from storage.common.mapping import values_of
 from storage.common.queries import Repository, TableQuery, column
 from storage.common.statements import delete_rows, insert_record, revise_rows
 
-R = TypeVar("R", bound=RegisterRecord | Theme)
-K = TypeVar("K", str, int)
 
-
-class RegisterTable(Repository[R]):
+class RegisterTable[R: RegisterRecord | Theme](Repository[R]):
     """A register's table; ``noun`` is the user-facing word for one record."""
 
     def __init__(
@@ -46,7 +43,9 @@ class RegisterTable(Repository[R]):
         delete_rows(session, self.table, id=record.id)
 
 
-def ids_of(kind: str, keys: Iterable[K], *, known: Mapping[K, int]) -> list[int]:
+def ids_of[K: (str, int)](
+    kind: str, keys: Iterable[K], *, known: Mapping[K, int]
+) -> list[int]:
     """Resolve slugs or numbers to distinct ids.
 
     Raises:

@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-from typing import Any, TypeVar
+from typing import Any
 
 from sqlmodel import Session, select
 
@@ -18,10 +18,8 @@ from storage.tables import (
     RecommendationRow,
 )
 
-R = TypeVar("R", MeetingRow, DecisionRow, RecommendationRow)
 
-
-def write_numbered(
+def write_numbered[R: (MeetingRow, DecisionRow, RecommendationRow)](
     session: Session, table: type[R], sig_id: int, records: Iterable[dict[str, Any]]
 ) -> dict[int, R]:
     """Insert or update rows by number, and return all the group's rows by number."""

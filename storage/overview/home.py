@@ -3,7 +3,7 @@
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from datetime import date, datetime
-from typing import Any, TypeVar
+from typing import Any
 
 import sqlalchemy as sa
 from sqlmodel import Session, col, select
@@ -44,7 +44,6 @@ from storage.tables import (
 )
 from storage.waiting import Owner
 
-T = TypeVar("T")
 _UPCOMING = (MeetingStatus.PLANNED, MeetingStatus.SCHEDULED, MeetingStatus.IN_PROGRESS)
 _WITHOUT_MINUTES = (MinutesStatus.NONE, MinutesStatus.DRAFT)
 # Practices that need their author's attention come first.
@@ -192,7 +191,7 @@ def last_events(session: Session, after: int) -> Mapping[int, int]:
     return dict(session.exec(query).all())
 
 
-def _page(
+def _page[T](
     session: Session,
     query: Any,
     part: HomeList,

@@ -16,6 +16,7 @@ from typing import Annotated, Any, TypeVar
 
 from bot.domain.common.personal_data.privacy import DataPurpose, RetentionCategory
 
+# The annotations below are not `type` statements, which would hide their metadata.
 T = TypeVar("T")
 
 

@@ -7,12 +7,11 @@ is read here may come from an earlier release or be forged.
 import re
 from datetime import date
 from enum import StrEnum
-from typing import Protocol, Self, TypeVar
+from typing import Protocol, Self
 
 from bot.domain.common.records import MAX_INTEGER
 from bot.domain.common.typed_keys import TypedKey
 
-E = TypeVar("E", bound=StrEnum)
 _DIGITS = re.compile(r"\d{1,10}")
 # PostgreSQL stores no NUL, and half a surrogate pair cannot be encoded.
 _UNSTORABLE = re.compile("[\x00\ud800-\udfff]")
@@ -85,7 +84,7 @@ def read_date(part: object) -> date:
         raise MalformedValueError("not a date") from None
 
 
-def read_choice(choices: type[E], part: object) -> E:
+def read_choice[E: StrEnum](choices: type[E], part: object) -> E:
     """Read a member of an enumeration."""
     text = read_text(part)
     try:

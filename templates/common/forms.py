@@ -112,7 +112,7 @@ class RecordModalState(ModalState):
     record_id: Annotated[int, StateKey("i")] = 0
     version: Annotated[int, StateKey("v")] = 1
 
-    def of(self, record: Any) -> "RecordModalState":
+    def of(self, record: Any) -> RecordModalState:
         """Return a copy that refers to the record's current version."""
         return replace(self, record_id=record.id, version=record.version)
 

@@ -45,7 +45,7 @@ class Post:
 
     text: str
     blocks: Sequence[Block] = field(default_factory=tuple)
-    preferred: "Post | None" = None
+    preferred: Post | None = None
     receipt_for: str = ""
     about: tuple[tuple[str, int], ...] = ()
 
@@ -226,7 +226,7 @@ def read_value(value: str) -> dict[str, Any]:
     """
     try:
         payload = json.loads(value)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         raise MalformedValueError("not JSON") from None
     if not isinstance(payload, dict):
         raise MalformedValueError("not a JSON object")

@@ -1,14 +1,12 @@
 """Pagination for lists in Slack messages."""
 
 from collections.abc import Callable, Sequence
-from typing import Generic, TypeVar
 
 from slack_sdk.models.blocks import ButtonElement, SectionBlock
 
 from templates.common.button_values import ButtonValue
 from templates.common.messages import button, section
 
-T = TypeVar("T")
 PAGE_SIZE = 10
 _BUTTON_LABELS = ("Previous", "Next")
 # Builds a button's value from the offset that it leads to.
@@ -27,7 +25,7 @@ class RecordPageButton(ButtonValue, template="{record_id}[:{offset}]"):
         return lambda offset: cls(record_id=record_id, offset=offset)
 
 
-class ListPage(Generic[T]):
+class ListPage[T]:
     """The page that starts at ``offset``, or the last page if the list has shrunk."""
 
     def __init__(

@@ -50,7 +50,7 @@ def typeset(
     *,
     timestamp: int,
     seconds: int = _TIMEOUT_SECONDS,
-    budget: "MemoryBudget | None" = None,
+    budget: MemoryBudget | None = None,
     images: Mapping[str, bytes] | None = None,
 ) -> bytes | TypstFailure:
     """Compile a Typst program and its data, given by file name, into a PDF.
@@ -72,7 +72,7 @@ def typeset(
 
 
 def _compile(
-    job: bytes, seconds: int, budget: "MemoryBudget | None"
+    job: bytes, seconds: int, budget: MemoryBudget | None
 ) -> bytes | TypstFailure:
     # Safe: runs this file with the current interpreter, without a shell.
     with subprocess.Popen(  # noqa: S603

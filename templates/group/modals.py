@@ -239,7 +239,7 @@ class SettingsModalState(ModalState):
         """The fields of this step."""
         return STEPS[self.step - 1]
 
-    def at(self, step: int) -> "SettingsModalState":
+    def at(self, step: int) -> SettingsModalState:
         """Return a copy for another step."""
         return replace(self, step=step)
 

@@ -9,7 +9,7 @@ Europe, is written as a rule.
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import UTC, datetime, timedelta
 from functools import lru_cache
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 from zoneinfo import ZoneInfo
 
 import icalendar
@@ -17,7 +17,6 @@ from icalendar import Component, Timezone, TimezoneDaylight, TimezoneStandard
 
 from bot.domain.common.places.zones import first_second
 
-C = TypeVar("C", bound=Component)
 _WEEKDAYS = ("MO", "TU", "WE", "TH", "FR", "SA", "SU")
 _DAY = timedelta(days=1)
 _RULE_YEARS = 3
@@ -86,7 +85,7 @@ def vtimezone(zone: str, first_year: int, last_year: int) -> Timezone:
     return component
 
 
-def _with_properties(component: C, properties: Mapping[str, Any]) -> C:
+def _with_properties[C: Component](component: C, properties: Mapping[str, Any]) -> C:
     for name, entry in properties.items():
         value, parameters = entry if isinstance(entry, tuple) else (entry, None)
         component.add(name, value, parameters)

@@ -100,7 +100,7 @@ def _wall_zone(meeting: Meeting) -> ZoneInfo | None:
     """
     try:
         zone = ZoneInfo(meeting.zone)
-    except (ZoneInfoNotFoundError, ValueError, OSError):
+    except ZoneInfoNotFoundError, ValueError, OSError:
         return None
     ends = meeting.starts_at.astimezone(zone), meeting.ends_at.astimezone(zone)
     is_plain = all(

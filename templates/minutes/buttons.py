@@ -49,7 +49,7 @@ class DraftItemRef(NamedTuple):
     item: int = 0
 
     @classmethod
-    def read(cls, value: str) -> "DraftItemRef":
+    def read(cls, value: str) -> DraftItemRef:
         """Parse a button value or block id."""
         sig_id, token, item = split(value, 3, ignore_rest=True)
         return cls(read_number(sig_id), token, read_number(item))

@@ -3,7 +3,6 @@
 from collections.abc import Callable, Iterable, Sequence
 from operator import attrgetter
 from pathlib import Path
-from typing import TypeVar
 
 from bot.domain.common.text import normalise_line, shorten
 from bot.domain.overview.report_contents import ReportContents
@@ -26,7 +25,6 @@ _RECOMMENDATION_LINES = 28
 _DECISION_LINES = 18
 _SURVEY_LINES = 10
 _LINE_LENGTH = 90
-_T = TypeVar("_T")
 
 
 def markdown(
@@ -103,7 +101,7 @@ def _quote(text: str) -> str:
     return words.full_stop(normalise_line(text))
 
 
-def _fitting(items: Iterable[_T], text_of: Callable[[_T], str], lines: int) -> list[_T]:
+def _fitting[T](items: Iterable[T], text_of: Callable[[T], str], lines: int) -> list[T]:
     """Return the items that fit in full, as a cut could drop a condition."""
     fitting = []
     for item in items:

@@ -52,7 +52,7 @@ def shrink_image(data: bytes) -> bytes:
             colours = _in_srgb(upright, image.info.get("icc_profile") or b"")
     except Image.DecompressionBombError:
         raise ImageTooLargeError({"file": _TOO_LARGE}) from None
-    except (OSError, ValueError, SyntaxError):
+    except OSError, ValueError, SyntaxError:
         raise InvalidInputError({"file": _NOT_AN_IMAGE}) from None
     background = Image.new("RGB", upright.size, "white")
     background.paste(colours, mask=upright.convert("RGBA"))
@@ -60,7 +60,7 @@ def shrink_image(data: bytes) -> bytes:
     return output.getvalue()
 
 
-def _in_eight_bits(image: "Bitmap") -> "Bitmap":
+def _in_eight_bits(image: Bitmap) -> Bitmap:
     """Return the image in a mode that can be resized smoothly."""
     if image.mode in {"1", "L", "LA"}:
         return image.convert("LA")
@@ -76,7 +76,7 @@ def _in_eight_bits(image: "Bitmap") -> "Bitmap":
     return grey
 
 
-def _in_srgb(image: "Bitmap", profile: bytes) -> "Bitmap":
+def _in_srgb(image: Bitmap, profile: bytes) -> Bitmap:
     """Apply a colour profile; like browsers, ignore one that is damaged or unsuited."""
     from PIL import ImageCms  # noqa: PLC0415 - the same
 
@@ -89,7 +89,7 @@ def _in_srgb(image: "Bitmap", profile: bytes) -> "Bitmap":
             outputMode="RGB",
             flags=ImageCms.Flags.BLACKPOINTCOMPENSATION,
         )
-    except (OSError, ImageCms.PyCMSError):
+    except OSError, ImageCms.PyCMSError:
         return image
     return converted or image
 

@@ -322,7 +322,7 @@ def test_long_poll_does_not_block_shutdown(monkeypatch):
     def wait() -> None:
         try:
             state(playground, "UCHAIR", "CSIG", since=digest)
-        except (OSError, http.client.HTTPException):
+        except OSError, http.client.HTTPException:
             ended.append(True)
 
     poller = threading.Thread(target=wait)

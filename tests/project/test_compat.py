@@ -45,7 +45,7 @@ for old, new in table.moves().items():
         path, _, member = old.rpartition(".")
         cls, successor = pkgutil.resolve_name(path), new.rpartition(".")[2]
         is_declared = any(
-            successor in {*vars(base), *get_annotations(base, format=Format.STRING)}
+            successor in {*vars(base), *get_annotations(base, format=Format.FORWARDREF)}
             for base in cls.__mro__
         )
         if member not in vars(cls):
@@ -150,7 +150,9 @@ with cProfile.Profile(builtins=False, subcalls=False) as profile:
 files = {
     pathlib.Path(call.code.co_filename)
     for call in profile.getstats()
-    if call.code.co_flags & inspect.CO_OPTIMIZED and call.code.co_name.isidentifier()
+    if inspect.iscode(call.code)
+    and call.code.co_flags & inspect.CO_OPTIMIZED
+    and call.code.co_name.isidentifier()
 }
 print(*(file.stem for file in files if file.match("compat/adapters/*")))
 """

@@ -94,6 +94,6 @@ def _drops_option(call, new, namespace):
         callee = getattr(callee, name, None)
     try:
         parameter = inspect.signature(callee).parameters[dropped.keyword.value]
-    except (KeyError, TypeError, ValueError):  # a keyword filter, or an unknown callee
+    except KeyError, TypeError, ValueError:  # a keyword filter, or an unknown callee
         return True
     return parameter.default is not parameter.empty

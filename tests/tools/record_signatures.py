@@ -19,7 +19,7 @@ def signature_of(target):
     target = inspect.unwrap(target)
     try:
         signature = inspect.signature(target)
-    except (TypeError, ValueError):
+    except TypeError, ValueError:
         return None
     outer = list(signature.parameters.values())
     if tuple(p.name for p in outer) != _USE_CASE:

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 from datetime import datetime, time, timedelta
-from typing import Any
+from typing import Any, ParamSpec, TypeVar
 
 from bot.domain.common.dates.times import read_times
 from bot.domain.meetings import Meeting
@@ -12,6 +12,9 @@ from bot.slack.deps import Deps
 from bot.slack.durable_jobs.leases import JobLeases
 from bot.slack.listeners import Listeners
 
+# For the type variables that modules declared before they used type parameters.
+P = ParamSpec("P")
+T = TypeVar("T")
 REFRESH_SEPARATOR = "|"
 POLL_RULE = (
     "Each cluster counts once. If several of its members vote, the most positive "

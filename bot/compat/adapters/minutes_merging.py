@@ -62,7 +62,7 @@ class LineChange:
     is_default: bool
 
 
-def merge_edits(original: str, edited: str, text: str, items: Items) -> "Merge":
+def merge_edits(original: str, edited: str, text: str, items: Items) -> Merge:
     """Merge a text with the edits that were made to the original."""
     texts = original, edited, text
     before, after, new = (read_lines(each, items.wordings) for each in texts)

@@ -65,7 +65,7 @@ class Line:
         ends = [*accumulate(map(len, words))]
         return " ".join(words[: bisect(ends, self.bold_length)])
 
-    def is_level_with(self, other: "Line") -> bool:
+    def is_level_with(self, other: Line) -> bool:
         """Whether both are on the same line of the page."""
         tolerance = _SAME_LINE * max(self.size, other.size)
         return abs(self.baseline - other.baseline) <= tolerance

@@ -79,7 +79,7 @@ def read_pages(data: bytes) -> Iterator[Page]:
             device.page.annotations += _annotations(page)
             device.page.has_drop_down = _has_drop_down(page)
             yield device.page
-    except (InvalidInputError, MemoryError):
+    except InvalidInputError, MemoryError:
         raise
     except PDFEncryptionError:
         raise file_error(

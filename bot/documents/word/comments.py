@@ -15,7 +15,7 @@ class Remark(NamedTuple):
 
     author: str
     text: str
-    replies: tuple["Remark", ...] = ()
+    replies: tuple[Remark, ...] = ()
 
 
 def all_comments(package: WordPackage) -> dict[str, Xml]:

@@ -169,7 +169,7 @@ class ActionView:
     co_owner_user_ids: tuple[str | None, ...] = ()
     people: tuple[int, ...] = ()
     clusters: tuple[int, ...] = ()
-    copies: tuple["ActionView", ...] = ()
+    copies: tuple[ActionView, ...] = ()
     offered_to: tuple[str, ...] = ()
     done_by: str = ""
     done_by_user_id: str | None = None

@@ -148,7 +148,7 @@ class Statement:
         """Whether it says that the action is done or cancelled."""
         return "status" in self.fields and self.status in FINISHED
 
-    def with_parties(self, parties: Container[str]) -> "Statement":
+    def with_parties(self, parties: Container[str]) -> Statement:
         """Return it without the owners whose keys are not among these."""
         return replace(
             self,

@@ -19,7 +19,7 @@ class ErrorMessage(str):
         message.next_step = next_step
         return message
 
-    def format(self, *args: object, **kwargs: object) -> "ErrorMessage":
+    def format(self, *args: object, **kwargs: object) -> ErrorMessage:
         next_step = self.next_step.format(*args, **kwargs)
         return ErrorMessage(super().format(*args, **kwargs), next_step=next_step)
 

@@ -5,7 +5,7 @@ from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from datetime import date, time
-from typing import Any, TypeVar
+from typing import Any
 from urllib.parse import urlsplit
 
 from bot.domain.common import names
@@ -27,7 +27,6 @@ from bot.domain.common.records import (
 )
 from bot.domain.common.text import length_error, normalise, normalise_line
 
-R = TypeVar("R")
 FormValues = Mapping[str, str | Sequence[str] | None]
 # Enough for a wrapped Teams link; with a meeting's other fields, it must fit in the
 # 3,000 characters of a modal's metadata.
@@ -205,7 +204,7 @@ class FormReader:
         return value or None
 
 
-def read_form(form: FormReader, record: R, *names: str) -> R:
+def read_form[R](form: FormReader, record: R, *names: str) -> R:
     """Return the record updated from the form, limited to ``names`` if given.
 
     A field's current value is always accepted, even if no menu offers it.

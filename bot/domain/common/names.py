@@ -9,14 +9,11 @@ import re
 import unicodedata
 from collections.abc import Collection, Hashable, Iterable, Mapping
 from functools import lru_cache
-from typing import TypeVar
 
 from bot.domain.common.comparing.diff import suggestions
 from bot.domain.common.folding import fold
 from bot.domain.common.text import normalise_line
 
-T = TypeVar("T")
-H = TypeVar("H", bound=Hashable)
 # Maps letters of other scripts to the Latin letters they resemble. They are given as
 # code points because they would be indistinguishable here. Case matters: capital eta
 # resembles H, but lower-case eta resembles n.
@@ -85,13 +82,15 @@ def are_same(one: str, other: str) -> bool:
     return bool(keys(one) & keys(other))
 
 
-def same_as(name: str, candidates: Iterable[tuple[str, T]]) -> T | None:
+def same_as[T](name: str, candidates: Iterable[tuple[str, T]]) -> T | None:
     """Return the value whose name matches, from (name, value) pairs."""
     name_keys = keys(name)
     return next((value for other, value in candidates if keys(other) & name_keys), None)
 
 
-def matches(text: str, candidates: Collection[tuple[str, H]]) -> tuple[H, ...]:
+def matches[H: Hashable](
+    text: str, candidates: Collection[tuple[str, H]]
+) -> tuple[H, ...]:
     """Return the exact matches, or else prefix matches, or else substring matches.
 
     All values that share a matching name or acronym are returned.

@@ -16,13 +16,10 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from dataclasses import MISSING, Field, dataclass, fields
 from enum import StrEnum
 from functools import cache
-from typing import Any, ParamSpec, Self, TypeVar
+from typing import Any, Self
 
 from bot.domain.common.references import RecordKind
 
-P = ParamSpec("P")
-R = TypeVar("R")
-T = TypeVar("T")
 MAX_TEXT_LENGTH = 200_000
 # The most that PostgreSQL's INTEGER holds; SQLite would accept more.
 MAX_INTEGER = 2**31 - 1
@@ -322,7 +319,7 @@ class FieldSpec:
         return self.default is MISSING
 
 
-def cache_by_type(work_out: Callable[P, R]) -> Callable[P, R]:
+def cache_by_type[**P, R](work_out: Callable[P, R]) -> Callable[P, R]:
     """Cache a function's result per record type."""
     cached: Any = cache(work_out)  # mypy does not consider types hashable
     return cached  # type: ignore[no-any-return]
@@ -362,7 +359,7 @@ def form_options(record: type[Any]) -> Mapping[str, FormOptions]:
     return options
 
 
-def reusable_values(typed: Mapping[str, T], *records: type[Any]) -> dict[str, T]:
+def reusable_values[T](typed: Mapping[str, T], *records: type[Any]) -> dict[str, T]:
     """Return the previous values that should prefill a new form."""
     options = {
         name: option

@@ -1,8 +1,7 @@
 """Vectors of meaning: one signed byte per dimension, passage after passage."""
 
 from collections.abc import Sequence
-from math import hypot
-from operator import mul
+from math import hypot, sumprod
 from typing import NamedTuple
 
 # Each component is stored in one signed byte.
@@ -36,4 +35,4 @@ def direction(vectors: bytes, dimensions: int) -> list[float]:
 
 def cosine(first: list[float], second: list[float]) -> float:
     """Return the similarity of two directions, from -1 to 1."""
-    return float(sum(map(mul, first, second)))
+    return sumprod(first, second)

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 from datetime import datetime
-from typing import Annotated, TypeVar
+from typing import Annotated
 
 from bot.domain.actions import FINISHED, ActionItem, ActionStatus
 from bot.domain.actions.statements import is_behind
@@ -52,7 +52,6 @@ from bot.domain.recommendations import Recommendation
 from bot.domain.recommendations.rounds import REASON_LIMIT, Round, Stance
 from bot.domain.surveys import MAX_CHOICES, Survey, SurveyAnswer
 
-ResponseT = TypeVar("ResponseT", "PositionRecord", "SurveyAnswerRecord")
 _REQUIRED_BY_CADENCE = {
     Cadence.WEEKDAY_OF_MONTH: ("weekday", "nth"),
     Cadence.DAY_OF_MONTH: ("month_day",),
@@ -276,7 +275,7 @@ def keep_outcome(
     return copy_fields(new, old, "status", "decision", "dissent", "other", "reason")
 
 
-def _latest_per_cluster(
+def _latest_per_cluster[ResponseT: (PositionRecord, SurveyAnswerRecord)](
     new: Iterable[ResponseT], old: Iterable[ResponseT]
 ) -> tuple[ResponseT, ...]:
     """Return each cluster's most recent response."""

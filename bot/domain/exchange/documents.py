@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 from bot.domain.common.files.schema import (
     SCHEMA_VERSION,
@@ -69,11 +69,10 @@ NUMBERED = {
     RecordKind.ACTION: "action_items",
     RecordKind.RECOMMENDATION: "recommendations",
 }
-T = TypeVar("T")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class ExchangeEntry(Generic[T]):
+class ExchangeEntry[T]:
     """A record together with the unrecognised keys from its file.
 
     ``extra`` mirrors the record's structure and is merged back in on export, so nothing
@@ -104,7 +103,7 @@ class ExchangeDocument:
     lists: Mapping[str, tuple[ExchangeEntry[Any], ...]] = field(default_factory=dict)
     extra: Mapping[str, Any] = field(default_factory=dict)
 
-    def all(self, kind: type[T]) -> list[T]:
+    def all[T](self, kind: type[T]) -> list[T]:
         """Return the records of a type, in file order."""
         names = (
             name for name, record_type in PARTS.items() if issubclass(record_type, kind)
@@ -140,7 +139,7 @@ class ExchangeDocument:
         return {identity(entry.value): entry for entry in entries}
 
     def paired(
-        self, name: str, group: "ExchangeDocument"
+        self, name: str, group: ExchangeDocument
     ) -> Iterator[tuple[ExchangeEntry[Any], ExchangeEntry[Any] | None]]:
         """Yield each entry of a list with the group's matching entry, if any."""
         stored = group.by_identity(name)

@@ -9,15 +9,13 @@ from collections.abc import Callable, Hashable, Iterable, Iterator
 from dataclasses import replace
 from functools import singledispatch
 from operator import attrgetter
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from bot.domain.common.records import PERSON, declared_fields
 
 if TYPE_CHECKING:
     from _typeshed import DataclassInstance
 
-P = TypeVar("P")
-R = TypeVar("R", bound="DataclassInstance")
 # Maps a person or cluster to its current successor.
 SuccessorLookup = Callable[[str | None], Any]
 
@@ -40,12 +38,12 @@ def redirect_record(record: Any, _successor_of: SuccessorLookup) -> Any:
     return record
 
 
-def copy_fields(record: R, source: Any, *names: str) -> R:
+def copy_fields[R: DataclassInstance](record: R, source: Any, *names: str) -> R:
     """Return a copy of ``record`` with the named fields taken from ``source``."""
     return replace(record, **{name: getattr(source, name) for name in names})
 
 
-def fill_empty(new: R, old: R, *names: str) -> R:
+def fill_empty[R: DataclassInstance](new: R, old: R, *names: str) -> R:
     """Return ``new`` with the named fields taken from ``old`` where they are empty."""
     return copy_fields(new, old, *(name for name in names if not getattr(new, name)))
 
@@ -62,13 +60,15 @@ def conflict_warning(subject: str) -> str:
     return f"{subject} differs from the version in the file, which wasn't imported."
 
 
-def merge_parts(new: Iterable[P], old: Iterable[P], by: str) -> tuple[P, ...]:
+def merge_parts[P](new: Iterable[P], old: Iterable[P], by: str) -> tuple[P, ...]:
     """Return the existing parts unchanged, followed by the new ones."""
     existing = index_by(old, by)
     return tuple((existing | index_by(new, by) | existing).values())
 
 
-def rejected_keys(new: Iterable[P], merged: Iterable[P], by: str) -> Iterator[Hashable]:
+def rejected_keys[P](
+    new: Iterable[P], merged: Iterable[P], by: str
+) -> Iterator[Hashable]:
     """Yield the keys of imported parts that differ from the merged result."""
     result = index_by(merged, by)
     for key, part in index_by(new, by).items():
@@ -76,12 +76,12 @@ def rejected_keys(new: Iterable[P], merged: Iterable[P], by: str) -> Iterator[Ha
             yield key
 
 
-def sorted_by(parts: Iterable[P], *by: str) -> tuple[P, ...]:
+def sorted_by[P](parts: Iterable[P], *by: str) -> tuple[P, ...]:
     """Sort parts by the given fields."""
     return tuple(sorted(parts, key=attrgetter(*by)))
 
 
-def index_by(parts: Iterable[P], by: str) -> dict[Hashable, P]:
+def index_by[P](parts: Iterable[P], by: str) -> dict[Hashable, P]:
     """Index parts by a field; repeated values get a suffix such as " (2)"."""
     seen: Counter[Hashable] = Counter()
     indexed: dict[Hashable, P] = {}

@@ -61,7 +61,7 @@ class ClusterProposalKey(
     follow_up: str | None = None
 
     @property
-    def request(self) -> "ClusterProposalKey":
+    def request(self) -> ClusterProposalKey:
         """The key of the request that this message follows up."""
         return ClusterProposalKey(
             proposal_id=self.proposal_id,

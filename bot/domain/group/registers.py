@@ -2,19 +2,17 @@
 
 from collections.abc import Collection
 from dataclasses import dataclass
-from typing import Generic, TypeVar
 
 from bot.domain.common import names
 from bot.domain.common.errors import NotFoundError
 
-T = TypeVar("T")
 _MAX_MATCHES_SHOWN = 5
 # A register's subcommand is the plural of its noun, except for these.
 _SUBCOMMANDS = {"scheme": "funding"}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class RecordCard(Generic[T]):
+class RecordCard[T]:
     """A register record, and whether the reader may edit it."""
 
     record: T
@@ -22,7 +20,7 @@ class RecordCard(Generic[T]):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class RecordList(Generic[T]):
+class RecordList[T]:
     """A register's cards, and whether the reader may add a record."""
 
     cards: tuple[T, ...]
@@ -30,7 +28,7 @@ class RecordList(Generic[T]):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class EditResult(Generic[T]):
+class EditResult[T]:
     """The result of an edit: the ``stored`` record and any ``unsaved`` one.
 
     ``unsaved`` is set if someone else saved while the form was open. Both versions are
@@ -57,7 +55,7 @@ def ask_for_full_name(kind: str) -> str:
     return f"I can't tell which {kind} you mean. Please enter the full name."
 
 
-def find(
+def find[T](
     kind: str,
     text: str,
     candidates: Collection[tuple[str, str, T]],

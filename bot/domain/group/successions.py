@@ -4,7 +4,7 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, S
 from dataclasses import dataclass, field
 from datetime import date, datetime
 from enum import Enum, StrEnum
-from typing import Annotated, TypeVar
+from typing import Annotated
 
 from bot.domain.common.names import same_as
 from bot.domain.common.records import (
@@ -20,8 +20,6 @@ from bot.domain.common.records import (
     Timestamp,
 )
 from bot.domain.group.clusters import Cluster, OrganisationStatus
-
-T = TypeVar("T")
 
 CANNOT_UNDO_IMPORTED = (
     "This change was imported from a file, so I don't know what it affected and can't "
@@ -233,7 +231,7 @@ class Lineage:
             (key,) = step.successors
 
 
-def transitive_closure(
+def transitive_closure[T](
     start: Iterable[T], neighbours: Callable[[T], Iterable[T]]
 ) -> frozenset[T]:
     """Return the transitive closure of ``start`` under ``neighbours``."""

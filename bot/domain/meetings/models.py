@@ -262,7 +262,7 @@ class Meeting:
         is_automatic = self.began_at is None and self.ended_at == self.ends_at
         return self.status is MeetingStatus.HELD and is_automatic and is_untouched
 
-    def at(self, now: datetime) -> "Meeting":
+    def at(self, now: datetime) -> Meeting:
         """Return a copy with the status implied by the clock, if no one started it."""
         if not self.is_upcoming or now < self.starts_at:
             return self

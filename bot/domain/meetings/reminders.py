@@ -85,7 +85,7 @@ class PlannedMessage:
 
     def or_fallback(
         self, queued: Mapping[str, datetime], now: datetime
-    ) -> "PlannedMessage":
+    ) -> PlannedMessage:
         """Use the fallback time if the usual one passed before it was ``queued``."""
         # A reminder that is queued and merely late must not be put off to the fallback.
         is_on_its_way = queued.get(self.key) not in {None, self.fallback_at}

@@ -276,7 +276,7 @@ class NotesItem:
             return ActionStatus.OPEN
         return ActionStatus.CANCELLED if self.is_cancelled else ActionStatus.DONE
 
-    def with_edits(self, values: ItemValues) -> "NotesItem":
+    def with_edits(self, values: ItemValues) -> NotesItem:
         """Return it ticked, with the values that differ from those in the preview."""
         changes = {
             name: getattr(values, name)
@@ -299,19 +299,19 @@ class NotesItem:
             item = replace(item, identified=((self.written, added[0]),))
         return replace(item, candidates={}) if "owners" in changes else item
 
-    def with_tick(self, *, is_ticked: bool | None) -> "NotesItem":
+    def with_tick(self, *, is_ticked: bool | None) -> NotesItem:
         """Return it as its checkbox stands, if it has one."""
         if is_ticked in {None, self.selected}:
             return self
         return replace(self, selected=bool(is_ticked), is_untouched=False)
 
-    def without_question(self, question: Question) -> "NotesItem":
+    def without_question(self, question: Question) -> NotesItem:
         """Return it with a question settled."""
         return replace(
             self, questions=tuple(q for q in self.questions if q is not question)
         )
 
-    def with_status(self, status: ActionStatus) -> "NotesItem":
+    def with_status(self, status: ActionStatus) -> NotesItem:
         """Return it with the status that the user has chosen."""
         return replace(
             self,
@@ -525,7 +525,7 @@ class NotesDraft:
             if item.kind is NotesItemKind.DECISION and item.selected
         )
 
-    def with_ticks(self, ticks: Mapping[int, bool]) -> "NotesDraft":
+    def with_ticks(self, ticks: Mapping[int, bool]) -> NotesDraft:
         """Return a copy with items ticked or unticked by index."""
         items = (
             item.with_tick(is_ticked=ticks.get(index))
@@ -553,7 +553,7 @@ class NotesDraft:
             guests={**self.guests, **guests},
         )
 
-    def with_item(self, index: int, item: NotesItem) -> "NotesDraft":
+    def with_item(self, index: int, item: NotesItem) -> NotesDraft:
         """Return a copy with one item replaced; an index past the end appends it."""
         items = (*self.items[:index], item, *self.items[index + 1 :])
         return replace(self, items=items, revision=self.revision + 1)

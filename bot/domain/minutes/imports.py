@@ -55,7 +55,7 @@ class ActionState:
     status: ActionStatus
 
     @classmethod
-    def of(cls, action: ActionItem) -> "ActionState":
+    def of(cls, action: ActionItem) -> ActionState:
         """Return an action item's current state."""
         return cls(**{name: getattr(action, name) for name in cls.__slots__})
 

@@ -20,7 +20,7 @@ class CirculatedKey(
     state: str | None = None
 
     @property
-    def post(self) -> "CirculatedKey":
+    def post(self) -> CirculatedKey:
         """The key of the post that this message updates."""
         return CirculatedKey(meeting_id=self.meeting_id, revision=self.revision)
 

@@ -55,9 +55,9 @@ class MinutesCoverage:
     decision: int = 0
     action: int = 0
 
-    def exceeds(self, other: "MinutesCoverage") -> bool:
+    def exceeds(self, other: MinutesCoverage) -> bool:
         """Whether this covers any record that the other does not."""
-        return any(map(operator.gt, astuple(self), astuple(other)))
+        return any(map(operator.gt, astuple(self), astuple(other), strict=True))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -227,7 +227,7 @@ class MinutesSource:
         )
 
     @property
-    def without_listed(self) -> "MinutesSource":
+    def without_listed(self) -> MinutesSource:
         """The same record, with only what can be an addition to the text."""
         refs = self.listed
         return replace(

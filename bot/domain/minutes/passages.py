@@ -31,14 +31,14 @@ class Words:
         self._words = list(_split(markdown))
         self.keys = [word.key for word in self._words]
 
-    def find(self, wording: "Words") -> Iterator[range]:
+    def find(self, wording: Words) -> Iterator[range]:
         """Yield the passages with this wording, except where a sentence runs on."""
         for start in self._starts.get("".join(wording.keys[:1]), ()):
             stop = start + len(wording.keys)
             if self.keys[start:stop] == wording.keys and self.is_boundary(stop):
                 yield range(start, stop)
 
-    def locate(self, wording: "Words") -> list[range]:
+    def locate(self, wording: Words) -> list[range]:
         """Return the passages with a wording, or else the only one with its start.
 
         A motion is recorded without some of its sentences, such as who seconded it.
@@ -48,7 +48,7 @@ class Words:
         found = [*self.find(wording.first_clause())]
         return found if len(found) == 1 else []
 
-    def first_clause(self) -> "Words":
+    def first_clause(self) -> Words:
         """Return the words up to the first boundary after any label."""
         ends = (word.end for word in self._words[_MIN_CLAUSE - 1 :] if word.ends_clause)
         return Words(self.markdown[: next(ends, 0)])

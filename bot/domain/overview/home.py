@@ -4,7 +4,6 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
 from enum import StrEnum
-from typing import Generic, TypeVar
 
 from bot.domain.actions import ActionStatus
 from bot.domain.group.models import Sig
@@ -21,7 +20,6 @@ from bot.domain.surveys import SurveyView
 from bot.domain.waiting.models import Waiting
 from bot.domain.whitepaper import SectionState
 
-T = TypeVar("T")
 # How long before a meeting Home warns of a missing quorum, while there is time to act.
 QUORUM_WARNING = timedelta(days=7)
 
@@ -51,7 +49,7 @@ PageOffsets = Mapping[HomeList, int]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class HomePage(Generic[T]):
+class HomePage[T]:
     """One page of a list of ``total`` entries, starting at ``offset``."""
 
     part: HomeList
@@ -82,7 +80,9 @@ def page_start(part: HomeList, offset: int, total: int) -> int:
     return min(max(0, offset) // size * size, last)
 
 
-def page_of(part: HomeList, entries: Sequence[T], offsets: PageOffsets) -> HomePage[T]:
+def page_of[T](
+    part: HomeList, entries: Sequence[T], offsets: PageOffsets
+) -> HomePage[T]:
     """Return the page of a list that the user has turned to."""
     start = page_start(part, offsets.get(part, 0), len(entries))
     items = tuple(entries[start : start + PAGE_SIZES[part]])

@@ -155,7 +155,7 @@ class Poll:
             next_step=f"/meeting poll {self.number}",
         )
 
-    def at(self, now: datetime) -> "Poll":
+    def at(self, now: datetime) -> Poll:
         """Return the poll as of ``now``, treating it as closed once past its deadline.
 
         This rejects late votes even if the job that closes it has not run yet.

@@ -21,7 +21,7 @@ def look_of(data: bytes) -> bytes:
                 return b""
             grey = image.convert("L").resize(_LOOK_SIZE, Image.Resampling.BOX)
             return grey.tobytes()
-    except (OSError, ValueError, SyntaxError, Image.DecompressionBombError):
+    except OSError, ValueError, SyntaxError, Image.DecompressionBombError:
         return b""
 
 

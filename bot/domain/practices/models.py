@@ -384,22 +384,22 @@ class Practice:
 
     # Each method below raises InvalidTransitionError if the status does not allow it.
 
-    def share(self, number: int, now: datetime) -> "Practice":
+    def share(self, number: int, now: datetime) -> Practice:
         """Return a copy shared as an idea."""
         status = self._after(PracticeEvent.SHARE)
         return replace(self, number=number, status=status, submitted_at=now)
 
-    def submit(self, number: int, now: datetime) -> "Practice":
+    def submit(self, number: int, now: datetime) -> Practice:
         """Return a submitted copy; an idea keeps the date on which it was shared."""
         status = self._after(PracticeEvent.SUBMIT)
         submitted_at = self.submitted_at or now
         return replace(self, number=number, status=status, submitted_at=submitted_at)
 
-    def take_up(self) -> "Practice":
+    def take_up(self) -> Practice:
         """Return a copy that is under review."""
         return replace(self, status=self._after(PracticeEvent.TAKE_UP))
 
-    def request_changes(self, comment: str = "") -> "Practice":
+    def request_changes(self, comment: str = "") -> Practice:
         """Return a copy that is waiting for its author's changes."""
         return replace(self, status=self._after(PracticeEvent.ASK), reason=comment)
 
@@ -409,7 +409,7 @@ class Practice:
         *,
         label: PracticeLabel | None = None,
         is_ruling: bool = True,
-    ) -> "Practice":
+    ) -> Practice:
         """Return a copy accepted by its reviewers, or directly by one person."""
         event = PracticeEvent.RULE if is_ruling else PracticeEvent.ACCEPT
         if self.status is PracticeStatus.IDEA:
@@ -435,7 +435,7 @@ class Practice:
             reason="",
         )
 
-    def reject(self, reason: str, accepted: PracticeContent | None) -> "Practice":
+    def reject(self, reason: str, accepted: PracticeContent | None) -> Practice:
         """Return a rejected copy, or one reverted to the ``accepted`` content."""
         status = self._after(PracticeEvent.REJECT)
         if accepted is None:
@@ -443,21 +443,21 @@ class Practice:
         previous_status = PracticeStatus.ACCEPTED
         return replace(self, status=previous_status, reason=reason, content=accepted)
 
-    def publish(self) -> "Practice":
+    def publish(self) -> Practice:
         """Return a copy marked as published in an edition."""
         status = self._after(PracticeEvent.PUBLISH)
         return replace(self, status=status, previous_revision=None)
 
-    def revise(self, content: PracticeContent) -> "Practice":
+    def revise(self, content: PracticeContent) -> Practice:
         """Return a copy with new content that is pending approval."""
         status = self._after(edit_event(self.status))
         return replace(self, content=content, status=status, reason="")
 
-    def withdraw(self) -> "Practice":
+    def withdraw(self) -> Practice:
         """Return a withdrawn copy; its number is never reused."""
         return replace(self, status=self._after(PracticeEvent.WITHDRAW))
 
-    def supersede(self, newer: int) -> "Practice":
+    def supersede(self, newer: int) -> Practice:
         """Return a copy superseded by the practice numbered ``newer``."""
         status = self._after(PracticeEvent.SUPERSEDE)
         return replace(self, status=status, superseded_by=newer)

@@ -59,7 +59,7 @@ class ShortFormAnswers:
     chosen: tuple[str, ...] = ()
 
     @classmethod
-    def of(cls, content: PracticeContent) -> "ShortFormAnswers":
+    def of(cls, content: PracticeContent) -> ShortFormAnswers:
         """Return the answers that prefill the form for this content."""
         document = document_of(for_editing(content), "description")
         return cls(

@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime, time, timedelta
-from typing import Any, Protocol, TypeVar
+from typing import Any, Protocol
 
 from bot.domain.common.form_input import FormReader
 from bot.domain.common.places import zones
@@ -21,7 +21,6 @@ from bot.domain.meetings.recurrence import DEFAULT_AHEAD, Cadence, OnHoliday, Se
 from bot.domain.meetings.reminders import DEFAULT_LEAD_TIMES, NEW_SERIES_LEAD_TIMES
 from bot.domain.scheduling.recurrence import Occurrence, OccurrenceOutcome, starting_on
 
-EnumT = TypeVar("EnumT", bound=LabelledEnum)
 FormValues = dict[str, str | tuple[str, ...]]
 TITLE_LIMIT = 150
 PLACE_LIMIT = 200
@@ -228,7 +227,9 @@ def recurrence_form_values(series: Series) -> FormValues:
     }
 
 
-def _enum_choice(form: FormReader, name: str, default: EnumT) -> EnumT:
+def _enum_choice[EnumT: LabelledEnum](
+    form: FormReader, name: str, default: EnumT
+) -> EnumT:
     options = [*type(default)]
     value = form.choice(name, options)
     return next((option for option in options if option == value), default)

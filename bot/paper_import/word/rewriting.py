@@ -37,7 +37,7 @@ class BlockEdits:
     changed: dict[int, Sequence[WordBlock]] = field(default_factory=dict)
     added: dict[int, list[WordBlock]] = field(default_factory=dict)
 
-    def pop_range(self, start: int, end: int) -> "BlockEdits":
+    def pop_range(self, start: int, end: int) -> BlockEdits:
         """Remove the edits in a range, and return them indexed from its start."""
         changed = self.changed.keys() & range(start, end)
         added = self.added.keys() & range(start, end + 1)

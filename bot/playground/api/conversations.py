@@ -6,7 +6,6 @@ Pagination follows https://docs.slack.dev/apis/web-api/pagination.
 import base64
 from collections import Counter
 from collections.abc import Sequence
-from typing import TypeVar
 
 from bot.playground.api.chat import find_channel, require_membership
 from bot.playground.context import SimulatorContext
@@ -14,10 +13,9 @@ from bot.playground.methods import Args, SlackError
 from bot.playground.models import Channel, Json, SlackMessage
 
 _MAX_GROUP_SIZE = 8  # per group message, excluding the app
-Item = TypeVar("Item")
 
 
-def page(items: Sequence[Item], args: Args) -> tuple[list[Item], str]:
+def page[Item](items: Sequence[Item], args: Args) -> tuple[list[Item], str]:
     """Return one page of items and the next cursor, if any.
 
     Raises:
@@ -27,7 +25,7 @@ def page(items: Sequence[Item], args: Args) -> tuple[list[Item], str]:
     try:
         decoded = base64.b64decode(args.text("cursor"), validate=True).decode()
         start = int(decoded.split(":")[1]) if decoded else 0
-    except (ValueError, IndexError):
+    except ValueError, IndexError:
         raise SlackError("invalid_cursor") from None
     end = start + limit
     cursor = base64.b64encode(f"next:{end}".encode()).decode()

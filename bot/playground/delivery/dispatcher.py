@@ -83,7 +83,7 @@ class DeliveryAttempt:
         self._finished.wait(timeout)
         return self.acked
 
-    def next_attempt(self) -> "DeliveryAttempt":
+    def next_attempt(self) -> DeliveryAttempt:
         """Return the next attempt to deliver the same payload."""
         return DeliveryAttempt(
             kind=self.kind,

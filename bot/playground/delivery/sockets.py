@@ -125,7 +125,7 @@ class SocketModeTransport:
         try:
             if connection not in self._deaf:
                 await connection.send_text(json.dumps(self._envelope(delivery)))
-        except (WebSocketDisconnect, RuntimeError):  # disconnected during the send
+        except WebSocketDisconnect, RuntimeError:  # disconnected during the send
             self._unregister(connection)
             self._pending_acks.pop(delivery.id).set_result(CONNECTION)
         await delivery.expect(response, timeout)

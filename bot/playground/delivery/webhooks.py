@@ -62,7 +62,7 @@ class HttpTransport:
                 bot.request("POST", target.path or "/", body, headers)
                 reply = bot.getresponse()
                 response_body = reply.read().decode(errors="replace")
-        except (OSError, HTTPException):
+        except OSError, HTTPException:
             return CONNECTION
         if delivery.state == "pending":
             delivery.no_retry = reply.getheader("x-slack-no-retry") == "1"

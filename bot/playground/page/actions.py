@@ -280,7 +280,7 @@ def _file_name(item: Json) -> str:
 def _file_data(item: Json) -> bytes:
     try:
         return base64.b64decode(item.get("data", ""), validate=True)
-    except (ValueError, TypeError):
+    except ValueError, TypeError:
         raise MalformedError("a file's data must be base64") from None
 
 

@@ -57,7 +57,7 @@ def zone_named(name: str) -> tzinfo:
     """Return the named time zone, or UTC if it is unknown."""
     try:
         return ZoneInfo(name)
-    except (ZoneInfoNotFoundError, ValueError):
+    except ZoneInfoNotFoundError, ValueError:
         return UTC
 
 

@@ -94,7 +94,7 @@ class DomElement(NamedTuple):
 
     tag: str
     attributes: dict[str, str]
-    children: list["Tree"]
+    children: list[Tree]
 
 
 Tree = Union[str, DomElement]  # noqa: UP007 - `|` does not allow forward references

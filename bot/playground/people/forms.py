@@ -210,5 +210,5 @@ def _parse_picker(kind: str, raw: Any) -> Any:
             hour = raw if isinstance(raw, time) else time.fromisoformat(raw)
             return hour.strftime("%H:%M")
         return int(raw.timestamp() if isinstance(raw, datetime) else raw)
-    except (TypeError, ValueError, AttributeError):
+    except TypeError, ValueError, AttributeError:
         raise ClientRefusalError(f"{raw!r} is not valid for a {kind}") from None

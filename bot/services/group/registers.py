@@ -2,7 +2,6 @@
 
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace
-from typing import Generic, TypeVar
 
 from bot.domain.common import names
 from bot.domain.common.errors import InvalidInputError
@@ -21,9 +20,7 @@ from storage.common.database import lock_globally
 from storage.common.queries import first_or_raise
 from storage.group.registers import RegisterTable
 
-N = TypeVar("N", bound=RegisterRecord | Theme | Cluster)
-R = TypeVar("R", bound=RegisterRecord | Theme)
-ExtraReader = Callable[[UserUnitOfWork, FormReader, R], R]
+type ExtraReader[R] = Callable[[UserUnitOfWork, FormReader, R], R]
 _SLUG_LIMIT = 40
 _ALREADY_SUBMITTED = (
     "This form has already been submitted; see {}. To add another, open a new form."
@@ -31,7 +28,7 @@ _ALREADY_SUBMITTED = (
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class RegisterSpec(Generic[R]):
+class RegisterSpec[R: RegisterRecord | Theme]:
     """A register's table, blank record and required permission.
 
     ``read_extra`` reads and validates anything beyond the declared fields. ``cards``,
@@ -87,7 +84,7 @@ class RegisterSpec(Generic[R]):
 
 
 @query(Permission.READ_GROUP)
-def list_records(
+def list_records[R: RegisterRecord | Theme](
     work: UserUnitOfWork, *, register: RegisterSpec[R]
 ) -> RecordList[RecordCard[R]]:
     """Return all records of the group."""
@@ -97,7 +94,7 @@ def list_records(
 
 
 @query(Permission.READ_GROUP)
-def find(
+def find[R: RegisterRecord | Theme](
     work: UserUnitOfWork, *, register: RegisterSpec[R], name: str
 ) -> RecordCard[R]:
     """Find a record by slug, name or part of one."""
@@ -107,7 +104,7 @@ def find(
 
 
 @query(Permission.READ_GROUP)
-def read(
+def read[R: RegisterRecord | Theme](
     work: UserUnitOfWork, *, register: RegisterSpec[R], record_id: int
 ) -> RecordCard[R]:
     cards = [card for card in register.list_cards(work) if card.record.id == record_id]
@@ -115,7 +112,7 @@ def read(
 
 
 @command(Permission.READ_GROUP)
-def add(
+def add[R: RegisterRecord | Theme](
     work: UserUnitOfWork, *, register: RegisterSpec[R], nonce: str, typed: FormValues
 ) -> R:
     """Add a record; idempotent per ``nonce``."""
@@ -137,7 +134,7 @@ def add(
 
 
 @command(Permission.READ_GROUP)
-def edit(
+def edit[R: RegisterRecord | Theme](
     work: UserUnitOfWork,
     *,
     register: RegisterSpec[R],
@@ -154,7 +151,9 @@ def edit(
 
 
 @command(Permission.READ_GROUP)
-def remove(work: UserUnitOfWork, *, register: RegisterSpec[R], record_id: int) -> R:
+def remove[R: RegisterRecord | Theme](
+    work: UserUnitOfWork, *, register: RegisterSpec[R], record_id: int
+) -> R:
     work.require(register.manage)
     record = register.rows.lock(work.session, work.sig.id, record_id)
     register.rows.remove(work.session, record)
@@ -162,7 +161,7 @@ def remove(work: UserUnitOfWork, *, register: RegisterSpec[R], record_id: int) -
     return record
 
 
-def find_already_added(
+def find_already_added[N: RegisterRecord | Theme | Cluster](
     noun: str, name: str, existing: Iterable[N], *, field: str = "name"
 ) -> N:
     """Return the record created by an earlier submission of the same form."""

@@ -7,12 +7,10 @@ from datetime import date, datetime, timedelta
 from functools import update_wrapper
 from typing import (
     Concatenate,
-    ParamSpec,
     Protocol,
     Required,
     Self,
     TypedDict,
-    TypeVar,
     Unpack,
 )
 
@@ -43,9 +41,6 @@ from storage.group import members as member_rows
 from storage.group import sigs as sig_rows
 from storage.group.directory import Directory, directory
 
-P = ParamSpec("P")
-T = TypeVar("T")
-T_co = TypeVar("T_co", covariant=True)
 # An announcement or thank-you is out of date after three days.
 ANNOUNCEMENT_TTL = timedelta(days=3)
 
@@ -268,7 +263,7 @@ class UserUnitOfWork(UnitOfWork):
         require(self.caller.actor, permission, today=self.today)
 
 
-class UseCase(Protocol[P, T_co]):
+class UseCase[**P, T](Protocol):
     """An operation that a member of the group requests."""
 
     def __call__(
@@ -278,14 +273,14 @@ class UseCase(Protocol[P, T_co]):
         caller: Caller,
         *args: P.args,
         **kwargs: P.kwargs,
-    ) -> T_co:
+    ) -> T:
         """Run it, or raise ``NotAllowedError``."""
 
 
-UseCaseBody = Callable[Concatenate[UserUnitOfWork, P], T]
+type UseCaseBody[**P, T] = Callable[Concatenate[UserUnitOfWork, P], T]
 
 
-def query(
+def query[**P, T](
     permission: Permission | None, *, after_access: bool = False
 ) -> Callable[[UseCaseBody[P, T]], UseCase[P, T]]:
     """Turn a function into a use case with a permission check and a read transaction.
@@ -296,14 +291,14 @@ def query(
     return _use_case(permission, lambda db: db.read(), after_access=after_access)
 
 
-def command(
+def command[**P, T](
     permission: Permission | None, *, after_access: bool = False
 ) -> Callable[[UseCaseBody[P, T]], UseCase[P, T]]:
     """Turn a function into a use case with a permission check that may write."""
     return _use_case(permission, lambda db: db.begin(), after_access=after_access)
 
 
-def _use_case(
+def _use_case[**P, T](
     permission: Permission | None,
     open_session: Callable[[Database], AbstractContextManager[Session]],
     *,
@@ -331,7 +326,7 @@ def _use_case(
     return decorate
 
 
-def as_use_case(
+def as_use_case[T](
     wrapper: T, body: Callable[..., object], permission: Permission | None
 ) -> T:
     """Name a wrapper after its body, and record the permission that it checks."""
@@ -345,23 +340,23 @@ def permission_of(use_case: Callable[..., object]) -> Permission | None:
     return permission
 
 
-def named_after(wrapper: T, wrapped: Callable[..., object]) -> T:
+def named_after[T](wrapper: T, wrapped: Callable[..., object]) -> T:
     """Give a wrapper the wrapped function's name, but keep its own signature."""
     update_wrapper(wrapper, wrapped)  # type: ignore[arg-type]  # a function, too
     vars(wrapper).pop("__wrapped__")
     return wrapper
 
 
-class MessageLoader(Protocol[T_co]):
+class MessageLoader[T](Protocol):
     """Loads an outbox message's data; None if it is obsolete or its record is gone."""
 
     def __call__(
         self, db: Database, message: OutboxMessage, *, now: datetime | None = None
-    ) -> T_co | None:
+    ) -> T | None:
         """Load it as of ``now``, which defaults to the message's due time."""
 
 
-def message_loader(
+def message_loader[T](
     find: Callable[[UnitOfWork, OutboxMessage], T | None], *, may_save: bool = False
 ) -> MessageLoader[T]:
     """Turn a function into a message loader that runs in its group's transaction."""
@@ -377,7 +372,7 @@ def message_loader(
     return named_after(run, find)
 
 
-def writing_message_loader(
+def writing_message_loader[T](
     find: Callable[[UnitOfWork, OutboxMessage], T | None],
 ) -> MessageLoader[T]:
     """Make a message loader that may write, for a deadline that closes something."""

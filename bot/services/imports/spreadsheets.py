@@ -3,7 +3,7 @@
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass, replace
 from datetime import datetime
-from typing import Any, ParamSpec, TypeVar
+from typing import Any
 
 from bot.domain.common import names
 from bot.domain.common.clock import Clock
@@ -38,9 +38,6 @@ from storage.common.database import Database
 from storage.group import clusters as cluster_rows
 from storage.group import members as member_rows
 from storage.meetings import records as meeting_rows
-
-P = ParamSpec("P")
-T = TypeVar("T")
 
 
 def apply_plan(
@@ -179,5 +176,7 @@ class _RowSaver:
         if scheduled[0].starts_at in self.taken_starts:
             raise InvalidInputError({"day": SAME_TIME})
 
-    def _run(self, use_case: UseCase[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
+    def _run[**P, T](
+        self, use_case: UseCase[P, T], *args: P.args, **kwargs: P.kwargs
+    ) -> T:
         return use_case(self.db, self.clock, self.caller, *args, **kwargs)

@@ -2,7 +2,6 @@
 
 from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass
-from typing import TypeVar
 
 from bot.domain.common.errors import (
     ErrorMessage,
@@ -33,7 +32,6 @@ from storage.group.successions import lineage
 from storage.meetings import records as meeting_rows
 from storage.meetings import series as series_rows
 
-T = TypeVar("T")
 _NEXT = {"", "next"}
 _NO_CLUSTER = ErrorMessage(
     "You don't represent a cluster, so you can't vote. The chair can add you to one "
@@ -191,7 +189,7 @@ def quorum_count(work: UnitOfWork, keys: Iterable[str]) -> QuorumCount:
     )
 
 
-def meeting_loader(
+def meeting_loader[T](
     find: Callable[[UnitOfWork, Meeting, OutboxMessage], T | None],
 ) -> MessageLoader[T]:
     """Decorate a message loader so that it receives its meeting, if that exists."""

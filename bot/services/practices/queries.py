@@ -173,7 +173,7 @@ def may_edit(clock: Clock, caller: Caller, practice: Practice) -> bool:
     """Whether the caller may change this practice now."""
     try:
         require_editable(clock, caller, practice)
-    except (NotAllowedError, NotFoundError):
+    except NotAllowedError, NotFoundError:
         return False
     return True
 

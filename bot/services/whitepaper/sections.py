@@ -44,8 +44,6 @@ from bot.domain.whitepaper.sections import (
 from bot.paper_import.automatic_text import analysis_to_save, summary_to_save
 from bot.services.group.callers import Caller, require_permission
 from bot.services.group.unit_of_work import (
-    P,
-    T,
     UnitOfWork,
     UseCase,
     UseCaseBody,
@@ -264,7 +262,7 @@ def member_labels(work: UnitOfWork) -> Mapping[int, str]:
     return labels
 
 
-def outline_query(
+def outline_query[**P, T](
     permission: Permission,
 ) -> Callable[[UseCaseBody[P, T]], UseCase[P, T]]:
     """Like ``query``, but first creates the default outline if there is none."""

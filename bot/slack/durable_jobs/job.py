@@ -35,7 +35,7 @@ class Job:
     record: JobRecord
     leases: JobLeases
     client: WebClient
-    progress: "JobFileUpload | None" = None
+    progress: JobFileUpload | None = None
     needs_retry: bool = False
 
     @property

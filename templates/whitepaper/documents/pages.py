@@ -1,7 +1,5 @@
 """The paper as an HTML page, from which PDF, Word and canvases are derived."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Sequence

@@ -64,7 +64,7 @@ def plain_lines(markdown: str) -> list[str]:
 
 
 @cache
-def _parser() -> "MarkdownIt":
+def _parser() -> MarkdownIt:
     from templates.whitepaper.documents.handwritten import markdown_parser  # noqa: PLC0415 - not at the start
 
     parser = markdown_parser()
@@ -78,7 +78,7 @@ def _lines(markdown: str) -> Iterator[str]:
         yield from filter(None, lines)
 
 
-def _block_texts(tokens: Sequence["Token"]) -> Iterator[str]:
+def _block_texts(tokens: Sequence[Token]) -> Iterator[str]:
     cells: list[str] | None = None
     bullet = ""
     for token in tokens:
@@ -98,7 +98,7 @@ def _block_texts(tokens: Sequence["Token"]) -> Iterator[str]:
             yield f"{token.info}\n{token.content}"
 
 
-def _words(inline: "Token") -> str:
+def _words(inline: Token) -> str:
     pieces = list[str]()
     address = ""
     label_start = 0
@@ -118,7 +118,7 @@ def _words(inline: "Token") -> str:
     return "".join(pieces)
 
 
-def _text(token: "Token") -> str:
+def _text(token: Token) -> str:
     if token.type == "image":
         source = str(token.attrGet("src") or "")
         # An address outside the paper is printed as a link.

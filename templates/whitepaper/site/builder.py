@@ -112,7 +112,7 @@ def render(name: str, **values: Any) -> str:
 
 
 @cache
-def _environment() -> "Environment":
+def _environment() -> Environment:
     import jinja2  # noqa: PLC0415 - not at the start
 
     return jinja2.Environment(

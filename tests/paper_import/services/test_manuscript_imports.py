@@ -286,7 +286,7 @@ def test_applied_import_matches_preview(paper, seed):
     def random_file():
         titles = rng.choices(_TITLES, k=rng.randint(2, 5))
         texts = (f"{rng.choice(['Our method.', ''])} n{rng.random()}" for _ in titles)
-        return "".join(map("# {}\n\n{}\n\n".format, titles, texts))
+        return "".join(map("# {}\n\n{}\n\n".format, titles, texts, strict=True))
 
     for _ in range(4):
         preview = preview_upload(paper, random_file())

@@ -261,9 +261,9 @@ def test_input_adds_no_headings(name, snapshot, draft):
 def test_neighbours_stay_ordinary_paragraphs(name, draft):
     page = READERS[name](draft.markdown)
 
-    for sentinel in SENTINELS:
-        paths = [path for text, path in page.paragraphs if sentinel in text]
-        assert len(paths) == 1, sentinel
+    for marker in SENTINELS:
+        paths = [path for text, path in page.paragraphs if marker in text]
+        assert len(paths) == 1, marker
         assert not FORBIDDEN & set(paths[0])
 
 

@@ -4,7 +4,7 @@ import re
 from collections import Counter
 from collections.abc import Callable, Hashable, Iterator, Sequence
 from itertools import product
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from bot.domain.common.comparing.diff import (
     changed_ranges,
@@ -18,7 +18,6 @@ from bot.domain.common.comparing.sentence_moves import (
     unique_sentences,
 )
 
-T = TypeVar("T", bound=Hashable)
 # A word with the spaces before it, so that appending one leaves the last unchanged.
 _WORD = re.compile(r"[^\S\n]*\S+|[^\S\n]+|\n")
 # Likewise a line. If line breaks matched on their own, they would pair the wrong lines.
@@ -261,7 +260,7 @@ def _applied(
     return "".join([*pieces, *base[start:end]])
 
 
-def moved_items(before: Sequence[T], after: Sequence[T]) -> list[T]:
+def moved_items[T: Hashable](before: Sequence[T], after: Sequence[T]) -> list[T]:
     """Return the items of both lists that have changed places with the others."""
     common = set(before) & set(after)
     old = [item for item in before if item in common]
@@ -272,7 +271,9 @@ def moved_items(before: Sequence[T], after: Sequence[T]) -> list[T]:
     return [item for item in new if item not in staying]
 
 
-def merge_order(base: Sequence[T], ours: Sequence[T], theirs: Sequence[T]) -> list[T]:
+def merge_order[T: Hashable](
+    base: Sequence[T], ours: Sequence[T], theirs: Sequence[T]
+) -> list[T]:
     """Return our list with the items that they moved or added placed as in theirs."""
     moved = set(moved_items(base, theirs)) | (set(theirs) - set(base))
     order = [item for item in ours if item not in moved]

@@ -66,7 +66,7 @@ class Document:
         text = self.source or as_text(self.blocks)
         return unwrap_links(clean_with_tabs(text)).strip("\n").rstrip()
 
-    def plain(self) -> "Document":
+    def plain(self) -> Document:
         """Return it without what its format adds, such as a Word file's pictures."""
         return Document(
             blocks=self.blocks, source=self.source, omissions=self.omissions

@@ -1,7 +1,5 @@
 """A tree of HTML elements, for the paper's pages and the text of Word files."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 

@@ -9,7 +9,7 @@ from collections.abc import Callable, Hashable, Iterable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import date, datetime, time
-from typing import Any, TypeVar
+from typing import Any
 from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
 from bot.domain.common.form_input import ENDS_BEFORE_START, FormReader
@@ -39,7 +39,6 @@ from bot.domain.common.records import (
 from bot.domain.common.references import RecordKind
 from bot.domain.common.text import length_error, normalise, normalise_line
 
-K = TypeVar("K", str, int)
 _NUMBER = re.compile(r"(?:.*[^0-9])?0*([1-9][0-9]{0,8})", re.ASCII | re.DOTALL)
 _FULL_DATE = re.compile(r"\d{4}-\d{2}-\d{2}", re.ASCII)
 _FIRST_YEAR = 1900
@@ -137,17 +136,17 @@ class ObjectReader:
         self.add_error(name, _TYPE_ERRORS[kind])
         return None
 
-    def child(self, name: str) -> "ObjectReader | None":
+    def child(self, name: str) -> ObjectReader | None:
         """Return a reader for a nested object, or None."""
         value = self.get(name, dict)
         return None if value is None else self._inner(value, name)
 
-    def children(self, name: str) -> list["ObjectReader"]:
+    def children(self, name: str) -> list[ObjectReader]:
         """Return readers for the objects in a nested list."""
         items = enumerate(self.get(name, list) or ())
         return [self._inner(value, f"{name}[{index}]") for index, value in items]
 
-    def objects(self, name: str) -> list["ObjectReader"]:
+    def objects(self, name: str) -> list[ObjectReader]:
         """Like ``children``, but skip invalid items; they are reported when parsed."""
         items = self.raw.get(name)
         return [
@@ -156,7 +155,7 @@ class ObjectReader:
             if isinstance(value, dict)
         ]
 
-    def _inner(self, raw: Any, name: str) -> "ObjectReader":
+    def _inner(self, raw: Any, name: str) -> ObjectReader:
         path = f"{self.path}{name}."
         return ObjectReader(raw, self.context, record=self.record, path=path)
 
@@ -173,7 +172,7 @@ def number_in(key: str) -> int | None:
     return int(match[1]) if match else None
 
 
-def duplicates(keys: Iterable[K]) -> list[K]:
+def duplicates[K: (str, int)](keys: Iterable[K]) -> list[K]:
     """Return the duplicate keys, sorted."""
     return sorted(key for key, count in Counter(keys).items() if key and count > 1)
 

@@ -9,7 +9,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import MISSING
 from datetime import UTC, date, datetime, time
 from functools import partial, singledispatch
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 from bot.domain.common.files.json_fields import READERS, ObjectReader, number_in
 from bot.domain.common.records import (
@@ -36,7 +36,6 @@ from bot.domain.common.records import (
 from bot.domain.common.references import RecordKind
 from bot.domain.common.text import normalise_line
 
-R = TypeVar("R")
 Json = dict[str, Any]
 # The identifiers of numbered records, by kind and number.
 RecordIds = Mapping[RecordKind, Mapping[int, str]]
@@ -146,7 +145,7 @@ def customise_export(_record: Any, json: Json) -> Json:
     return json
 
 
-def read(record: type[R], given: ObjectReader) -> R:
+def read[R](record: type[R], given: ObjectReader) -> R:
     """Parse an object into a record, recording any errors."""
     values = dict(schema_of(record).defaults)
     raw = given.raw

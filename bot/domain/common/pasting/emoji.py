@@ -27,7 +27,7 @@ def character_of(element: Mapping[str, Any]) -> str:
     try:
         points = str(element["unicode"]).split("-")
         return "".join(chr(int(point, 16)) for point in points)
-    except (KeyError, ValueError, OverflowError):
+    except KeyError, ValueError, OverflowError:
         return _look_up(str(element.get("name")))
 
 

@@ -171,7 +171,7 @@ def _unwrapped(match: re.Match[str]) -> str:
     wrapper = match[0].replace("&amp;", "&").replace("\\", "")
     try:
         original = _ORIGINAL.fullmatch(_decode(wrapper))
-    except (ValueError, IndexError):
+    except ValueError, IndexError:
         original = None
     # Without a further parameter, the original may have lost its end.
     goes_on = "&" not in wrapper and _CONTINUATION.match(match.string, match.end())

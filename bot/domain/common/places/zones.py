@@ -80,7 +80,7 @@ def zone_of(name: str) -> ZoneInfo:
     for candidate in _names(name):
         try:
             return ZoneInfo(candidate)
-        except (ZoneInfoNotFoundError, ValueError, OSError):
+        except ZoneInfoNotFoundError, ValueError, OSError:
             continue
     message = f"I don't recognise the time zone {name[:40]}. Please select another one."
     raise InvalidInputError({"zone": message})

@@ -50,11 +50,11 @@ class TextSpan:
     code: bool = False
     url: str | None = None
 
-    def with_text(self, text: str) -> "TextSpan":
+    def with_text(self, text: str) -> TextSpan:
         """Return a span of the same style with this text."""
         return self if text == self.text else TextSpan(text, *_style_of(self))
 
-    def has_same_style(self, other: "TextSpan") -> bool:
+    def has_same_style(self, other: TextSpan) -> bool:
         """Return whether two spans have the same formatting."""
         return _style_of(self) == _style_of(other)
 

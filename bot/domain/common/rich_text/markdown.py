@@ -24,7 +24,7 @@ _PLAIN_URL = re.compile(r"https?://[^\s<>\\]+")
 
 
 @cache
-def _parser() -> "MarkdownIt":
+def _parser() -> MarkdownIt:
     from markdown_it import MarkdownIt  # noqa: PLC0415 - lazy, for a fast start
 
     reader = MarkdownIt("commonmark", {"html": False}).enable("strikethrough")
@@ -155,7 +155,7 @@ def from_markdown(text: str) -> RichDocument:
 
 @dataclass(slots=True)
 class _TokenReader:
-    tokens: Sequence["Token"]
+    tokens: Sequence[Token]
     lists: list[int | None] = field(default_factory=list)
     quotes: int = 0
     begins_item: bool = False
@@ -175,7 +175,7 @@ class _TokenReader:
                 yield RichBlock(spans=(TextSpan(token.markup),))
             bold = token.type == "heading_open"
 
-    def _enter(self, token: "Token") -> None:
+    def _enter(self, token: Token) -> None:
         match token.type:
             case "bullet_list_open":
                 self.lists.append(None)
@@ -206,7 +206,7 @@ class _TokenReader:
         return RichBlock(kind=kind, spans=spans)
 
 
-def _spans(tokens: Sequence["Token"]) -> Iterator[TextSpan]:
+def _spans(tokens: Sequence[Token]) -> Iterator[TextSpan]:
     styles = {"strong": 0, "em": 0, "s": 0}
     url: str | None = None
     for token in tokens:
@@ -226,7 +226,7 @@ def _spans(tokens: Sequence["Token"]) -> Iterator[TextSpan]:
             )
 
 
-def _text(token: "Token") -> str:
+def _text(token: Token) -> str:
     if token.type == "hardbreak":
         return "\n"
     if token.type == "softbreak":

@@ -15,12 +15,12 @@ _RUN = re.compile(r"\\.|\*+|`+")
 _SPACE = re.compile(r"\s")
 
 
-def keep_signs_in_words(parser: "MarkdownIt") -> None:
+def keep_signs_in_words(parser: MarkdownIt) -> None:
     """Make a parser read asterisks and backticks within words as text."""
     parser.inline.ruler.before("backticks", "signs_in_words", _read_sign)
 
 
-def _read_sign(state: "StateInline", silent: bool) -> bool:  # noqa: FBT001
+def _read_sign(state: StateInline, silent: bool) -> bool:  # noqa: FBT001
     if state.src[state.pos] not in "*`":
         return False
     sign = _literal_signs(state.src).get(state.pos)

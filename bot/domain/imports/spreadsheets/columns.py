@@ -173,7 +173,9 @@ def match_columns(
     ``labels`` maps the questions on the group's own form to their fields.
     """
     if mapping and len(mapping.fields) == len(heads):
-        return mapping.kind, list(map(_chosen_column, heads, mapping.fields))
+        return mapping.kind, list(
+            map(_chosen_column, heads, mapping.fields, strict=True)
+        )
     sample = rows[:_SAMPLE]
     filled = [_filled_cells(sample, at) for at in range(len(heads))]
     column_types = []
@@ -188,7 +190,7 @@ def match_columns(
     scores = {kind: score for kind, (score, _) in assignments.items()}
     if scores.get(TableKind.DATES):
         scores[TableKind.DATES] += _TIMES_BONUS * sum(
-            map(_are_meeting_times, heads, filled)
+            map(_are_meeting_times, heads, filled, strict=True)
         )
     best = max(scores, key=lambda kind: scores[kind])
     columns = assignments[best][1]

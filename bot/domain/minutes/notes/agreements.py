@@ -73,7 +73,7 @@ class Assembly:
     has_only_everyday_signs: bool = False
 
     @classmethod
-    def of(cls, lines: Sequence[str], present: Sequence[str]) -> "Assembly":
+    def of(cls, lines: Sequence[str], present: Sequence[str]) -> Assembly:
         """Describe the body from the lines of its minutes and who was present."""
         text = fold_aligned("\n".join(lines))
         signs = set(pattern(rf"\b{vote_words.FORMAL_SIGN}").findall(text))

@@ -4,7 +4,6 @@ import re
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from typing import TypeVar
 
 from bot.domain.common.comparing.diff import count_typos
 from bot.domain.common.files.content import LINK
@@ -16,8 +15,6 @@ from bot.domain.minutes.notes.models import (
     ProposedDecision,
 )
 
-K = TypeVar("K")
-Item = TypeVar("Item", ProposedAction, ProposedDecision)
 DUPLICATE_SCORE = 0.75
 _SAME_OWNER_SCORE = 0.6
 _STEM_LENGTH = 6
@@ -26,7 +23,9 @@ _SUFFIX = re.compile(r"(?<=\w{3})(?:ing|ed|es|en|e|s|t)$")
 Keywords = frozenset[str]
 
 
-def match_existing(texts: Sequence[str], existing: Mapping[K, str]) -> list[K | None]:
+def match_existing[K](
+    texts: Sequence[str], existing: Mapping[K, str]
+) -> list[K | None]:
     """Return the key of the existing item that each text duplicates, or None.
 
     Each existing item matches at most one text; the closest pairs are matched first.
@@ -46,7 +45,9 @@ def match_existing(texts: Sequence[str], existing: Mapping[K, str]) -> list[K | 
     return [matches.get(index) for index in range(len(texts))]
 
 
-def deduplicate(items: Sequence[tuple[int, Item]]) -> tuple[Item, ...]:
+def deduplicate[Item: (ProposedAction, ProposedDecision)](
+    items: Sequence[tuple[int, Item]],
+) -> tuple[Item, ...]:
     """Merge duplicate items; each comes with the number of the list it is in.
 
     Within one list, only identical keywords count as a duplicate. Items under
@@ -82,7 +83,9 @@ def deduplicate(items: Sequence[tuple[int, Item]]) -> tuple[Item, ...]:
     )
 
 
-def _are_separate_rows(first: Item, second: Item) -> bool:
+def _are_separate_rows[Item: (ProposedAction, ProposedDecision)](
+    first: Item, second: Item
+) -> bool:
     """Whether a table lists a monthly task twice, with other numbers or dates."""
     if isinstance(first, ProposedDecision):
         return False
@@ -91,7 +94,9 @@ def _are_separate_rows(first: Item, second: Item) -> bool:
     return (first.row, first.due) != (second.row, second.due)
 
 
-def _may_repeat(items: Sequence[tuple[int, Keywords, Item]]) -> bool:
+def _may_repeat[Item: (ProposedAction, ProposedDecision)](
+    items: Sequence[tuple[int, Keywords, Item]],
+) -> bool:
     """Whether the last item, from a closing list, may reword its owner's action."""
     *earlier, (number, words, item) = items
     if item.agenda_item:
@@ -104,7 +109,9 @@ def _may_repeat(items: Sequence[tuple[int, Keywords, Item]]) -> bool:
     )
 
 
-def tell_apart(items: Sequence[Item]) -> tuple[Item, ...]:
+def tell_apart[Item: (ProposedAction, ProposedDecision)](
+    items: Sequence[Item],
+) -> tuple[Item, ...]:
     """Add the agenda item to items that have the same words and owners."""
     keys = [(keywords(item.text), frozenset(_owners(item))) for item in items]
     places = set(zip(keys, (item.agenda_item for item in items), strict=True))
@@ -121,7 +128,9 @@ def distinct_text(item: ProposedAction | ProposedDecision) -> str:
     return item.text[: MAX_ITEM_LENGTH - len(suffix)] + suffix
 
 
-def _merge(first: Item, second: Item) -> Item | None:
+def _merge[Item: (ProposedAction, ProposedDecision)](
+    first: Item, second: Item
+) -> Item | None:
     """Combine two mentions; None if they are the same task for different people."""
     if len({first.agenda_item, second.agenda_item} - {""}) > 1:
         return None

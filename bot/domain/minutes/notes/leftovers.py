@@ -18,7 +18,7 @@ class _Table(NamedTuple):
     header: _Row
     rows: frozenset[_Row]
 
-    def overlaps(self, other: "_Table") -> bool:
+    def overlaps(self, other: _Table) -> bool:
         """Whether both have the same columns and a task in common."""
         return self.header == other.header and bool(self.tasks & other.tasks)
 

@@ -49,11 +49,11 @@ class TextSection:
     gap: str = "\n\n"
     subheadings: set[str] = field(default_factory=set)
 
-    def without_heading(self) -> "TextSection":
+    def without_heading(self) -> TextSection:
         """Return only the text under the heading."""
         return TextSection(lines=self.lines, subheadings=self.subheadings)
 
-    def without_label(self) -> "TextSection":
+    def without_label(self) -> TextSection:
         """Return only the text, which gets a capital if it went on from its label."""
         first, *others = self.lines or [""]
         word = first.partition(" ")[0]
@@ -62,7 +62,7 @@ class TextSection:
         lines = [first[0].upper() + first[1:], *others]
         return replace(self.without_heading(), lines=lines)
 
-    def with_label_above(self) -> "TextSection":
+    def with_label_above(self) -> TextSection:
         """Return the section with its label on a line of its own."""
         return self if self.level else replace(self, level=_UNMARKED, gap="\n\n")
 

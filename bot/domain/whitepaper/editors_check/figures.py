@@ -155,7 +155,7 @@ class Figure:
         is_count = self.is_spelled and self.unit is Unit.OTHER
         return is_count and self.value <= _MAX_SMALL_WORD
 
-    def states(self, other: "Figure") -> bool:
+    def states(self, other: Figure) -> bool:
         """Whether it is a fair way to give another figure."""
         if self.per and other.per and self.per != other.per:
             return self.allows(other.value * _PER_YEAR[other.per] / _PER_YEAR[self.per])

@@ -241,7 +241,7 @@ class PaperImportPlan:
     candidate: EarlierFile | None = None
 
     @property
-    def outline_only(self) -> "PaperImportPlan":
+    def outline_only(self) -> PaperImportPlan:
         """The changes that only the chair or secretariat may make, and nothing else."""
         changes = tuple(change for change in self.changes if change.needs_leader)
         return PaperImportPlan(

@@ -34,7 +34,6 @@ from bot.paper_import.automatic_text import with_current_obstacles, with_current
 from bot.paper_import.check import NO_CUSTOM_TEMPLATES, CustomTemplates
 from bot.services.group.callers import Caller, require_permission
 from bot.services.group.unit_of_work import (
-    T,
     UnitOfWork,
     UserUnitOfWork,
     command,
@@ -308,7 +307,7 @@ def _apply_or_refresh(
     return _with_retry(once)
 
 
-def _with_retry(once: Callable[[], T]) -> T:
+def _with_retry[T](once: Callable[[], T]) -> T:
     try:
         return once()
     except StaleVersionError:

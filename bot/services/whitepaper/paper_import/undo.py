@@ -311,7 +311,7 @@ class _Undo:
                 record = amend(
                     self._work, number=key.number, wording=wording_of(fields), kind=kind
                 )
-            except (InvalidInputError, InvalidTransitionError):
+            except InvalidInputError, InvalidTransitionError:
                 self.left.append(key.ref)
                 continue
             is_whole = not any(name.startswith(f"{key.ref} ") for name in self.left)

@@ -103,7 +103,8 @@ def _fit(table: list[Any], room: float) -> list[Any]:
     page = _LANDSCAPE_HEIGHT if room == _LANDSCAPE else _PORTRAIT_HEIGHT
     heights = []
     for start in range(0, len(cells), len(head)):
-        lines = max(map(_line_count, cells[start : start + len(head)], widths))
+        row = cells[start : start + len(head)]
+        lines = max(map(_line_count, row, widths, strict=False))
         heights.append(round((lines + 1) * _LINE_HEIGHT * em / page, 3))
     return ["table", shares, alignments, size, head, cells, heights]
 

@@ -278,7 +278,7 @@ def _parse_table_row(
         section, title, _ = next(marked, (NotesSection.ABSENT, "", ""))
         wording = f"{title} {row.text}"
     if section in ATTENDANCE:
-        if any(map(_says_absent, chain(header, repeat("")), cells)):
+        if any(map(_says_absent, chain(header, repeat("")), cells, strict=False)):
             section = NotesSection.ABSENT
         yield from _entries(section, _parse_row(cells, header), wording)
 
