@@ -2,7 +2,6 @@
 
 Alembic and the tables are imported late: checking the revision needs neither.
 """
-# ruff: noqa: PLC0415
 
 import os
 import sqlite3
@@ -12,10 +11,15 @@ from functools import cache
 from pathlib import Path
 
 import sqlalchemy as sa
+lazy from alembic import command, config, util
+lazy from sqlmodel import Session
 
 from bot.domain.common.clock import system_clock
 from bot.domain.common.errors import NotSavedError, UnavailableError
 from storage.common.engines import WRITING, make_engine, printable, read_url
+lazy from storage.overview.search import indexing
+lazy from storage.tables import metadata, search
+lazy from storage.tables.practices import WORDS
 
 _FOLDER = Path(__file__).parent / "migrations"
 _VERSION = sa.table("alembic_version", sa.column("version_num", sa.String))
@@ -82,9 +86,6 @@ def replace(
     finish: Callable[[sa.Connection], None] | None = None,
 ) -> None:
     """Atomically recreate the schema at ``revision``, ``fill`` it and upgrade it."""
-    from storage.tables import metadata, search
-    from storage.tables.practices import WORDS
-
     with _locked_connection(database_url) as connection:
         cascade = " CASCADE" if connection.dialect.name == "postgresql" else ""
         search.drop(connection)
@@ -100,8 +101,6 @@ def replace(
 @contextmanager
 def scratch(revision: str) -> Iterator[sa.Connection]:
     """Open a temporary SQLite database with this schema, to try a backup in."""
-    from storage.tables import metadata
-
     engine = sa.create_engine(
         "sqlite://",
         # Without a name, SQLite uses a private file that no crash leaves behind.
@@ -154,12 +153,6 @@ def _locked_connection(database_url: str) -> Iterator[sa.Connection]:
 
 
 def _migrate(connection: sa.Connection, to: str, *, is_downgrade: bool = False) -> None:
-    from alembic import command, config, util
-    from sqlmodel import Session
-
-    from storage.overview.search import indexing
-    from storage.tables import search
-
     settings = config.Config(attributes={"connection": connection})
     settings.set_main_option("script_location", str(_FOLDER).replace("%", "%%"))
     settings.set_main_option("path_separator", "os")

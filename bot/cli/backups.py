@@ -18,6 +18,8 @@ from storage import migrate
 from storage.common import archives
 from storage.common.database import open_database
 from storage.common.salvage import salvage as salvage_archive
+lazy from bot.jobs import restore as job_restore
+lazy from templates.whitepaper.documents.customising import custom_templates
 
 _Archive = Annotated[Path, typer.Argument(help="For example backup.zip.")]
 _TABLE_LABELS = {
@@ -80,8 +82,6 @@ def restore(
 
 
 def _require_stopped(url: str) -> None:
-    from bot.jobs import restore as job_restore  # noqa: PLC0415 - loads every feature
-
     job_restore.require_stopped(
         url,
         system_clock,
@@ -99,8 +99,6 @@ def _salvage(file: Path, intact: IO[bytes]) -> None:
 
 
 def _replace_database(url: str, file: Path, *, yes: bool, is_salvaged: bool) -> None:
-    from bot.jobs import restore as job_restore  # noqa: PLC0415 - loads every feature
-
     typer.echo(
         "This will replace all groups in the database. Anyone deleted since the "
         "backup will be restored too."
@@ -123,8 +121,6 @@ def _replace_database(url: str, file: Path, *, yes: bool, is_salvaged: bool) -> 
 
 def _next_step() -> str:
     """Say whether the bot can start, as custom templates are not part of a backup."""
-    from templates.whitepaper.documents.customising import custom_templates  # noqa: PLC0415 - `backup` doesn't need it
-
     try:
         custom_templates.load(load_templates_folder())
     except ConvenorError as error:

@@ -25,6 +25,7 @@ from storage import migrate
 from storage.common import archives
 from storage.common.database import open_database
 from storage.group import sigs as sig_rows
+lazy from bot.jobs.restore import restore
 
 # The header row identifies a table, so a large export need not be read in full.
 _HEAD_BYTES = 10_000
@@ -98,8 +99,6 @@ def import_archive(url: str, file: Path) -> None:
                 )
                 raise ConvenorError(f"{file} needs an empty database. {advice}")
     if manifest.made_at:  # a backup, so there is a lost period
-        from bot.jobs.restore import restore  # noqa: PLC0415 - loads every feature
-
         restore(url, system_clock, file)
     else:
         with limited(file.stat().st_size):

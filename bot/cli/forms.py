@@ -47,6 +47,7 @@ from templates.practices import exports as practice_exports
 from templates.practices import imports as practice_imports
 from templates.practices import offline_form as offline_form_views
 from templates.practices.short_form import credits_note
+lazy from bot.cli import whitepaper
 
 commands = typer.Typer(
     help="Collect practices from people outside Slack.", no_args_is_help=True
@@ -176,8 +177,6 @@ class FileImport:
                 f"{self.file} looks like an agenda. Send it to Convenor in Slack."
             )
         elif classification.kind is ContentKind.PAPER:
-            from bot.cli import whitepaper  # noqa: PLC0415 - large, and seldom needed here
-
             typer.echo(f"{self.file.name} is a paper. {_ONLY_TABLES}")
             whitepaper.import_paper(
                 db, setup.get_or_only(db, self.sig_id), self.file, yes=self.yes

@@ -6,6 +6,7 @@ from bot.cli.options import DatabaseUrl
 from bot.domain.common.clock import system_clock
 from bot.settings import load_database_url, load_without_slack
 from storage import migrate
+lazy from bot.services.overview import backups
 
 
 def migrate_command(*, database_url: DatabaseUrl = None) -> None:
@@ -14,8 +15,6 @@ def migrate_command(*, database_url: DatabaseUrl = None) -> None:
     folder = load_without_slack().chosen_backup_folder
     state = "already up to date"
     if not migrate.is_current(url):
-        from bot.services.overview import backups  # noqa: PLC0415 - loads every table
-
         if backup := backups.back_up_before("update", url, system_clock, folder):
             typer.echo(f"The previous data has been saved in {backup}.")
         migrate.upgrade(url)

@@ -40,6 +40,7 @@ from templates.whitepaper.documents import publications, summaries
 from templates.whitepaper.documents.customising import custom_templates
 from templates.whitepaper.documents.graphics import figures
 from templates.whitepaper.paper_import import previews as import_previews
+lazy from bot.paper_import.manuscript import image_paths
 
 commands = typer.Typer(
     help="Draft and check the white paper, and import edits.", no_args_is_help=True
@@ -234,8 +235,6 @@ def import_paper(database: Database, sig: Sig, file: Path, *, yes: bool) -> None
 
 def _pictures(file: Path, data: bytes) -> dict[str, bytes]:
     """Return the images that a Markdown file links to, within its own folder tree."""
-    from bot.paper_import.manuscript import image_paths  # noqa: PLC0415 - late
-
     folder = file.resolve().parent
     images = dict[str, bytes]()
     for address in [] if is_office_file(data) else run(image_paths, decode_draft(data)):

@@ -10,6 +10,8 @@ from bot.domain.common.errors import ErrorMessage, InvalidInputError, file_error
 from bot.domain.common.files.documents import Document
 from bot.domain.common.files.encodings import decode_unambiguous
 from bot.sandbox import isolated
+lazy from bot.documents.pdf.document import read_pdf
+lazy from bot.documents.slides import read_slides
 
 # Office stores a password-protected file in its old container, under this stream name.
 _ENCRYPTED = "EncryptedPackage".encode("utf-16-le")
@@ -102,8 +104,6 @@ def _parse(name: str, data: bytes) -> Document:
     if data.startswith(OLE_SIGNATURE):
         raise file_error(_ole_error_message(data))
     if _is_pdf(name, data[:1024]):
-        from bot.documents.pdf.document import read_pdf  # noqa: PLC0415 - loads pdfminer
-
         return read_pdf(data)
     if data.startswith(b"{\\rtf"):
         raise file_error(f"I can't read rich text (.rtf) files. {SAVE_AS}")
@@ -128,8 +128,6 @@ def _parse_office_file(data: bytes) -> Document:
         if archive.main.startswith("word/"):
             return read_word_document(archive)
         if archive.main.startswith("ppt/"):
-            from bot.documents.slides import read_slides  # noqa: PLC0415 - loads pdfminer
-
             return read_slides(archive)
         if any(name.startswith("xl/") for name in archive.names):
             return excel.read_workbook(archive)

@@ -60,6 +60,7 @@ from templates.whitepaper.documents.plain_text import (
     plain_lines,
 )
 from templates.whitepaper.documents.words import ends_with_place
+lazy from templates.whitepaper.documents import paper_markdown
 
 __all__ = ["NO_CUSTOM_TEMPLATES", "CustomTemplates", "differences", "render"]
 _MAX_LABEL = 40  # letters
@@ -71,8 +72,6 @@ def render(
     snapshot: Snapshot, base: Edition, *, today: date, custom: CustomTemplates
 ) -> Outline:
     """Return the draft of a snapshot, with the number and date that ``base`` has."""
-    from templates.whitepaper.documents import paper_markdown  # noqa: PLC0415 - not at the start
-
     if snapshot.paper.is_published:
         snapshot = replace(snapshot, paper=replace(snapshot.paper, status=DRAFTING))
     front_matter, _ = read_front_matter(base.markdown)

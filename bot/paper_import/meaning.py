@@ -5,12 +5,12 @@ import unicodedata
 from dataclasses import dataclass
 from functools import cache
 from itertools import pairwise
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
+
+lazy from markdown_it import MarkdownIt
 
 from bot.domain.whitepaper.markup import syntax
-
-if TYPE_CHECKING:
-    from markdown_it import MarkdownIt
+lazy from templates.whitepaper.documents import handwritten
 
 LIST_MARK = r"(?:[-*+]|\d+[.)]) "
 # Lines that can be parsed on their own; most are a single one, and need no parser.
@@ -99,8 +99,6 @@ def _split(chunk: str) -> list[str]:
 
 @cache
 def _parser(*skipped: str) -> MarkdownIt:
-    from templates.whitepaper.documents import handwritten  # noqa: PLC0415 - not at the start
-
     parser = handwritten.markdown_parser().enable("html_block")
     parser.disable(["reference", *skipped])  # so that a link's definition is compared
     parser.parse("*a*")  # compile the rules before threads share the parser

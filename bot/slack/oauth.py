@@ -22,6 +22,7 @@ from slack_sdk.web import SlackResponse
 from starlette.requests import Request
 from starlette.responses import HTMLResponse, RedirectResponse, Response
 from starlette.routing import Route
+lazy from cryptography.fernet import Fernet, InvalidToken, MultiFernet
 
 from bot.domain.common.clock import Clock
 from bot.domain.common.errors import ConvenorError, NotAllowedError
@@ -62,8 +63,6 @@ class OAuthWorkspaces:
     """The workspaces that installed the app through OAuth."""
 
     def __init__(self, settings: Settings, db: Database, clock: Clock) -> None:
-        from cryptography.fernet import Fernet, MultiFernet  # noqa: PLC0415 - large, and only for OAuth
-
         self.settings = settings
         self._db = db
         self._clock = clock
@@ -234,8 +233,6 @@ class OAuthWorkspaces:
         return self._keys.encrypt(json.dumps(tokens).encode()).decode()
 
     def _tokens(self, installation: Installation) -> _Tokens:
-        from cryptography.fernet import InvalidToken  # noqa: PLC0415 - as above
-
         try:
             return _Tokens(*json.loads(self._keys.decrypt(installation.sealed)))
         except InvalidToken:

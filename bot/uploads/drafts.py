@@ -15,6 +15,7 @@ from bot.paper_import import recognition
 from bot.paper_import.word.bookmarks import snapshots_of
 from bot.services.whitepaper.paper_import import bases as import_bases
 from storage.common.database import Database
+lazy from bot.paper_import import manuscript
 
 _BEGIN_MARKER = re.compile(r"<!-- sig:begin .*-->")
 _SUFFIXES = (".docx", ".md", ".markdown")
@@ -72,8 +73,6 @@ def _has_base(db: Database, sig_id: int, data: bytes) -> bool:
 
 
 def _resembles_recent_draft(db: Database, sig_id: int, data: bytes) -> bool:
-    from bot.paper_import import manuscript  # noqa: PLC0415 - not at the start
-
     drafts = import_bases.recent_drafts(db, sig_id)
     if not drafts:
         return False

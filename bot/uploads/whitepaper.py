@@ -39,6 +39,9 @@ from templates.whitepaper.documents.customising.template_sources import (
     CustomTemplates,
 )
 from templates.whitepaper.documents.pages import read_front_matter
+lazy from bot.paper_import import manuscript
+lazy from bot.paper_import.word import drafts as word_drafts
+lazy from bot.paper_import.word import tracking
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -88,8 +91,6 @@ def read_upload(
         InvalidInputError: It is text that is only named like a document.
         LimitExceededError: Parsing takes too much time or memory.
     """
-    from bot.paper_import import manuscript  # noqa: PLC0415 - not at the start
-
     is_word = is_office_file(data)
     if is_word:
         data = open_file(name, data)
@@ -218,9 +219,6 @@ def _compare_word(
     stored: Sequence[str],
 ) -> tuple[PaperUpload, Sequence[Picture]]:
     """Return the versions of a Word file, and its new pictures."""
-    from bot.paper_import.word import drafts as word_drafts  # noqa: PLC0415 - not at the start
-    from bot.paper_import.word import tracking  # noqa: PLC0415 - as above
-
     # Two sandbox calls, so that each step of a very long paper has its own time limit.
     base = sandbox.run(word_drafts.parse_original, draft)
     versions = sandbox.run(

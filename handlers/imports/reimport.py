@@ -23,6 +23,7 @@ from templates.actions import files as action_files
 from templates.common.messages import Post
 from templates.imports import reimport as reimport_views
 from templates.practices import exports as practice_exports
+lazy from bot.services import exchange
 
 
 def bind(on: Router) -> None:
@@ -89,8 +90,6 @@ def _read(request: Request, file: SharedFile) -> TableReimport:
     themes = request.read(practices.form_options).themes
     stored = request.read(practices.list_practices)
     if practice_exports.is_json_export(file.data):
-        from bot.services import exchange  # noqa: PLC0415 - large, and seldom needed
-
         records = exchange.practices_in(
             *request.deps.db_and_clock, caller=request.caller, data=file.data
         )

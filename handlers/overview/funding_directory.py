@@ -3,6 +3,7 @@
 from bot.services.overview import funding_directory
 from bot.slack.router import Request, Router
 from templates.funding import messages as funding_messages
+lazy from templates.overview import funding_directory as directory_views
 
 
 def bind(on: Router) -> None:
@@ -10,8 +11,6 @@ def bind(on: Router) -> None:
 
 
 def _send(request: Request) -> None:
-    from templates.overview import funding_directory as directory_views  # noqa: PLC0415 - not at the start
-
     directory = request.read(funding_directory.read)
     request.send_files(
         lambda: directory_views.files(directory), directory_views.SENDING

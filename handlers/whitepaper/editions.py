@@ -56,6 +56,7 @@ from templates.whitepaper.documents.export import (
     reading_format,
 )
 from templates.whitepaper.documents.graphics import figures
+lazy from templates.whitepaper.documents import publications
 
 
 def bind(on: Router) -> None:
@@ -80,8 +81,6 @@ def draft_command(request: Request, text: str) -> None:
         return
 
     def post_excerpt(uploader: FileUpload) -> None:
-        from templates.whitepaper.documents import publications  # noqa: PLC0415 - not at the start
-
         draft = build(request, snapshot, as_of)
         printed = (box.number for box in draft.document.register)
         images = image_service.for_publication(

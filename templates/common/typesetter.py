@@ -21,12 +21,12 @@ from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import TYPE_CHECKING
 
 from anyascii import anyascii
+lazy import typst
 
-if TYPE_CHECKING:  # the subprocess runs this file without the bot's packages
-    from bot.memory import MemoryBudget
+# Only for annotations: the subprocess runs this file without the bot's packages.
+lazy from bot.memory import MemoryBudget
 
 FONTS = str(Path(__file__).with_name("fonts"))
 _STANDARDS = ["a-2a", "ua-1"]
@@ -102,9 +102,6 @@ def _compile(
 
 def main() -> None:
     """Compile the job on stdin and write the PDF to stdout."""
-    # Imported here because Typst is optional.
-    import typst  # noqa: PLC0415
-
     _lower_priority()
     job = json.load(sys.stdin)
     files = {name: text.encode() for name, text in job["files"].items()}

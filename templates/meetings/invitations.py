@@ -18,6 +18,7 @@ from bot.domain.meetings.calendars import (
     organiser_of,
 )
 from templates.common.text import safe_url
+lazy from templates.meetings import ical
 
 # A calendar holds at least one component (RFC 5545, 3.4): a zone, in any year.
 _EMPTY = {"UTC": [2026]}
@@ -46,8 +47,6 @@ def _serialise(
     name: str | None = None,
 ) -> bytes:
     """Serialise the entries with a definition of each time zone that they use."""
-    from templates.meetings import ical  # noqa: PLC0415 - only now: the start stays quick
-
     years: dict[str, list[int]] = {} if entries else _EMPTY
     for meeting in (entry.meeting for entry in entries if _wall_zone(entry.meeting)):
         years.setdefault(meeting.zone, []).append(meeting.starts_local.year)

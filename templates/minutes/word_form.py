@@ -3,6 +3,9 @@
 from io import BytesIO
 from typing import Any
 
+lazy from docx import Document
+lazy from docx.oxml.parser import parse_xml
+
 from bot.domain.common.files.documents import BLANK_CONTROL
 
 _NAMESPACE = "http://schemas.openxmlformats.org/wordprocessingml/2006/main"
@@ -22,8 +25,6 @@ _SHARES |= dict.fromkeys(("Cluster", "For approval", "Finished"), 70)
 
 def as_form(content: bytes) -> bytes:
     """Give a Word file's tables ruled cells, fixed widths and a list of statuses."""
-    from docx import Document  # noqa: PLC0415 - the library is optional
-
     document: Any = Document(BytesIO(content))
     for borders in document.element.xpath("//w:tblBorders"):
         borders[:] = [_element(side, attributes=_LINE) for side in _SIDES]
@@ -65,6 +66,4 @@ def _add_combo_box(paragraph: Any) -> None:
 
 
 def _element(tag: str, inside: str = "", *, attributes: str = "") -> Any:
-    from docx.oxml.parser import parse_xml  # noqa: PLC0415 - the library is optional
-
     return parse_xml(f'<w:{tag} xmlns:w="{_NAMESPACE}" {attributes}>{inside}</w:{tag}>')

@@ -21,6 +21,7 @@ from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, country, long_date
 from templates.overview import report_charts
 from templates.whitepaper.documents.export import pdf_and_word
+lazy from templates.overview import report_document
 
 CAUTION = (
     "The report quotes recent decisions, except the chair's own and those that name a "
@@ -173,8 +174,6 @@ def files(report: YearReport) -> FileBatch:
 def _documents(
     report: YearReport, contents: ReportContents, charts: list[Picture]
 ) -> FileBatch:
-    from templates.overview import report_document  # noqa: PLC0415 - not at the start
-
     pictures = [*charts, *contents.paper.pictures.values()]
     edition = Edition(
         version=str(report.year),

@@ -2,7 +2,9 @@
 
 import base64
 from io import BytesIO
-from typing import TYPE_CHECKING
+
+lazy from PIL import Image, ImageCms, ImageOps
+lazy from PIL.Image import Image as Bitmap
 
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.practices.images import (
@@ -15,9 +17,6 @@ from bot.domain.practices.images import (
     require_size,
 )
 from bot.sandbox import isolated
-
-if TYPE_CHECKING:
-    from PIL.Image import Image as Bitmap
 
 EXTENSIONS = ("jpg", "jpeg", "png", "webp", "gif")
 _MAX_SIDE = 1200
@@ -35,8 +34,6 @@ def shrink_image(data: bytes) -> bytes:
     Raises:
         InvalidInputError: The data is not an image, or is too large.
     """
-    from PIL import Image, ImageOps  # noqa: PLC0415 - only now: the start stays quick
-
     require_size(len(data))
     max_size = (_MAX_SIDE, _MAX_SIDE)
     output = BytesIO()
@@ -78,8 +75,6 @@ def _in_eight_bits(image: Bitmap) -> Bitmap:
 
 def _in_srgb(image: Bitmap, profile: bytes) -> Bitmap:
     """Apply a colour profile; like browsers, ignore one that is damaged or unsuited."""
-    from PIL import ImageCms  # noqa: PLC0415 - the same
-
     try:
         source = ImageCms.ImageCmsProfile(BytesIO(profile))
         converted = ImageCms.profileToProfile(
@@ -96,8 +91,6 @@ def _in_srgb(image: Bitmap, profile: bytes) -> Bitmap:
 
 def size_of(picture: Picture) -> tuple[int, int]:
     """Return the width and height in pixels; raise ``OSError`` if it is no image."""
-    from PIL import Image  # noqa: PLC0415 - the same
-
     try:
         with Image.open(BytesIO(picture.content), formats=FORMATS) as image:
             return image.size

@@ -7,7 +7,8 @@ from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
 from datetime import date, timedelta
 from functools import cache, lru_cache
-from types import ModuleType
+
+lazy import holidays.registry
 
 from bot.domain.common.places.countries import COUNTRIES, from_nuts_prefix
 
@@ -57,7 +58,7 @@ class Holiday:
 def countries() -> frozenset[str]:
     """Return the countries whose holidays are known."""
     # ``list_supported_countries`` would load every country's rules (half a second).
-    codes = _library().registry.EntityLoader.get_country_codes(include_aliases=False)
+    codes = holidays.registry.EntityLoader.get_country_codes(include_aliases=False)
     return frozenset(codes)
 
 
@@ -110,21 +111,17 @@ def _subdivision_of(nuts: str) -> str | None:
     return next((_SUBDIVISIONS[code] for code in codes if code in _SUBDIVISIONS), None)
 
 
-def _library() -> ModuleType:
-    import holidays.registry  # noqa: PLC0415 - only now: the start stays quick
-
-    return holidays
-
-
 @lru_cache(maxsize=2048)
 def _holidays_in_year(place: str, year: int) -> Mapping[date, str]:
     country, _, part = place.partition("-")
-    options = {"subdiv": part or None, "years": year, "language": "en_US"}
-    return dict(_library().country_holidays(country, **options))
+    days = holidays.country_holidays(
+        country, subdiv=part or None, years=year, language="en_US"
+    )
+    return dict(days)
 
 
 @cache
 def _subdivision_name(country: str, part: str) -> str:
     """Return the longest of a subdivision's names."""
-    names = _library().country_holidays(country).subdivisions_aliases.items()
+    names = holidays.country_holidays(country).subdivisions_aliases.items()
     return max((name for name, code in names if code == part), key=len, default=part)

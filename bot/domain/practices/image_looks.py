@@ -3,6 +3,8 @@
 from functools import cache
 from io import BytesIO
 
+lazy from PIL import Image, ImageDraw
+
 from bot.domain.practices.images import FORMATS, MAX_PIXELS
 
 # Coarse enough for a picture to look the same after Word has shrunk or compressed it.
@@ -13,8 +15,6 @@ _MAX_GREY_DIFFERENCE = 20
 
 def look_of(data: bytes) -> bytes:
     """Return a tiny grey copy of an image, or nothing if it cannot be opened."""
-    from PIL import Image  # noqa: PLC0415 - only now: the start stays quick
-
     try:
         with Image.open(BytesIO(data), formats=FORMATS) as image:
             if image.width * image.height > MAX_PIXELS:
@@ -44,8 +44,6 @@ def _is_close(look: bytes, other: bytes) -> bool:
 @cache
 def removed_image() -> bytes:
     """Return the JPEG that an earlier draft shows in place of a deleted image."""
-    from PIL import Image, ImageDraw  # noqa: PLC0415 - the same
-
     image = Image.new("L", (480, 160), "lightgrey")
     text = "Image removed or replaced"
     ImageDraw.Draw(image).text((240, 80), text, "black", anchor="mm", font_size=32)

@@ -36,6 +36,7 @@ from templates.whitepaper.documents.pages import (
     read_front_matter,
     render_page,
 )
+lazy from templates.whitepaper.documents import paper_markdown
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -171,8 +172,6 @@ def stored_draft(
 
 
 def _writer(document: Document, custom: CustomTemplates) -> Callable[[Stamp], str]:
-    from templates.whitepaper.documents import paper_markdown  # noqa: PLC0415 - not at the start
-
     return paper_markdown.markdown_writer(document, custom)
 
 

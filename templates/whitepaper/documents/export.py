@@ -21,6 +21,7 @@ from templates.whitepaper.documents.pages import (
     render_page,
 )
 from templates.whitepaper.documents.word_export import reduced_pictures, word
+lazy from templates.whitepaper.documents import pdf
 
 _FILE_PREFIX = "white-paper-"
 _MAX_UNZIPPED_PICTURES = 3
@@ -54,8 +55,6 @@ def export(
     """
     text = edition.markdown
     if form is ExportFormat.PDF:
-        from templates.whitepaper.documents import pdf  # noqa: PLC0415 - not at the start
-
         return pdf.render_pdf(text, pictures=pictures)
     if form is ExportFormat.DOCX:
         with budget.heavy_job():
@@ -91,8 +90,6 @@ def word_file(edition: Edition, pictures: Sequence[Picture]) -> dict[str, bytes]
 
 def reading_format() -> ExportFormat:
     """Return the format for someone who names none: PDF, if it can be made here."""
-    from templates.whitepaper.documents import pdf  # noqa: PLC0415 - not at the start
-
     return ExportFormat.PDF if pdf.is_available() else ExportFormat.HTML
 
 

@@ -9,6 +9,7 @@ from bot.domain.whitepaper import colours
 from bot.domain.whitepaper.document import CaseBox, Document
 from templates.common.words import partial_date
 from templates.whitepaper.documents import words
+lazy from templates.whitepaper.documents.graphics.locator_map import locator
 
 MAP_PREFIX = "map-"
 MAP_WIDTH_MM = 30
@@ -23,8 +24,6 @@ def maps(paper: Document) -> dict[str, Picture]:
 
 @lru_cache(maxsize=64)
 def _map(code: str, accent: str) -> Picture | None:
-    from templates.whitepaper.documents.graphics.locator_map import locator  # noqa: PLC0415 - not at the start
-
     picture = locator([code], accent, scale=1)
     return replace(picture, name=f"{MAP_PREFIX}{code.lower()}.png") if picture else None
 

@@ -24,6 +24,7 @@ from templates.common.typesetter import Replacement
 from templates.common.words import long_date
 from templates.practices.image_files import data_url
 from templates.whitepaper.documents.amounts import keep_amounts_together
+lazy from templates.whitepaper.documents import sanitised_html
 
 _LANGUAGE = re.compile(r"[A-Za-z]{2,3}(?:-[A-Za-z0-9]{2,8})*", re.ASCII)
 ENGLISH = "en"
@@ -231,8 +232,6 @@ def render_content(markdown: str, pictures: Sequence[Picture] = ()) -> PageConte
 
 @lru_cache(maxsize=1)
 def _content(markdown: str, pictures: tuple[Picture, ...]) -> PageContent:
-    from templates.whitepaper.documents import sanitised_html  # noqa: PLC0415 - not at the start
-
     front_matter, text = read_front_matter(markdown)
     is_report = front_matter.layout == PublicationKind.REPORT
     names = {picture.name for picture in pictures}

@@ -3,13 +3,12 @@
 import re
 from collections.abc import Iterator, Sequence
 from functools import cache
-from typing import TYPE_CHECKING
+
+lazy from markdown_it import MarkdownIt
+lazy from markdown_it.token import Token
 
 from bot.domain.whitepaper.markup import syntax
-
-if TYPE_CHECKING:
-    from markdown_it import MarkdownIt
-    from markdown_it.token import Token
+lazy from templates.whitepaper.documents.handwritten import markdown_parser
 
 PICTURE = "[Picture"
 _TAG = re.compile(r"</?su[bp]>")
@@ -65,8 +64,6 @@ def plain_lines(markdown: str) -> list[str]:
 
 @cache
 def _parser() -> MarkdownIt:
-    from templates.whitepaper.documents.handwritten import markdown_parser  # noqa: PLC0415 - not at the start
-
     parser = markdown_parser()
     parser.parse("")  # compile the rules before threads share the parser
     return parser

@@ -11,7 +11,9 @@ from dataclasses import replace
 from functools import cache, partial
 from html import escape
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+lazy import jinja2
 
 from bot.domain.practices.images import LOGO, Picture, image_name
 from bot.domain.practices.lists import with_bullets
@@ -33,9 +35,7 @@ from templates.whitepaper.documents.pages import (
     read_front_matter,
 )
 from templates.whitepaper.site.published import recommendations, with_practice_titles
-
-if TYPE_CHECKING:
-    from jinja2 import Environment
+lazy from templates.whitepaper.documents import publications
 
 Published = tuple[Edition, Sequence[Picture]] | None
 _FOLDER = Path(__file__).parent
@@ -55,8 +55,6 @@ def files(
 
     The front page quotes from ``redacted``, which is that edition without erased names.
     """
-    from templates.whitepaper.documents import publications  # noqa: PLC0415 - not at the start
-
     paper = draft.document
     images = {picture.name: picture for picture in pictures}
     forms = publications.formats()
@@ -112,9 +110,7 @@ def render(name: str, **values: Any) -> str:
 
 
 @cache
-def _environment() -> Environment:
-    import jinja2  # noqa: PLC0415 - not at the start
-
+def _environment() -> jinja2.Environment:
     return jinja2.Environment(
         loader=jinja2.FileSystemLoader(_FOLDER),
         autoescape=True,

@@ -5,9 +5,6 @@ lists are therefore first split at items that occur exactly once in both (patien
 diff), and only the short runs in between go to `difflib`.
 """
 
-# rapidfuzz is slow to import, so it is loaded on first use.
-# ruff: noqa: PLC0415
-
 import re
 from bisect import bisect_left
 from collections import Counter
@@ -15,6 +12,9 @@ from collections.abc import Hashable, Iterable, Iterator, Sequence
 from difflib import SequenceMatcher, get_close_matches
 from enum import StrEnum
 from typing import NamedTuple
+
+lazy from rapidfuzz import fuzz, process
+lazy from rapidfuzz.distance import OSA, Levenshtein
 
 Items = Sequence[Hashable]
 # This many pairs are compared in well under a second. Longer runs with no unique item
@@ -235,9 +235,7 @@ def diff_tokens(old: Sequence[str], new: Sequence[str]) -> tuple[DiffSegment, ..
 
 def similarity(one: Sequence[str], other: Sequence[str], cutoff: float = 0) -> float:
     """Rate two texts or word lists in per cent; below ``cutoff``, stop early with 0."""
-    from rapidfuzz.fuzz import ratio
-
-    return ratio(one, other, score_cutoff=cutoff)
+    return fuzz.ratio(one, other, score_cutoff=cutoff)
 
 
 def similarities(
@@ -247,8 +245,6 @@ def similarities(
 
     With ``is_partial``, only the closest part of the longer text counts.
     """
-    from rapidfuzz import fuzz, process
-
     scorer = fuzz.partial_ratio if is_partial else fuzz.ratio
     matches = process.extract_iter(text, others, scorer=scorer, score_cutoff=cutoff)
     return {index: score for _, score, index in matches}
@@ -256,22 +252,16 @@ def similarities(
 
 def word_set_similarity(one: str, other: str) -> float:
     """Like ``similarity``, but ignore the order and repetition of words."""
-    from rapidfuzz.fuzz import token_set_ratio
-
-    return token_set_ratio(one, other)
+    return fuzz.token_set_ratio(one, other)
 
 
 def edit_distance(one: Sequence[str], other: Sequence[str]) -> int:
     """Count the items to insert, delete or replace to get from one to the other."""
-    from rapidfuzz.distance import Levenshtein
-
     return Levenshtein.distance(one, other)
 
 
 def count_typos(one: str, other: str) -> int:
     """Like ``edit_distance``, but swapping two adjacent letters counts once."""
-    from rapidfuzz.distance import OSA
-
     return OSA.distance(one, other)
 
 

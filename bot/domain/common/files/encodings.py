@@ -9,9 +9,10 @@ in European languages. If two candidates remain, the user must choose.
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
-from importlib import import_module
 from itertools import islice
 from typing import NamedTuple
+
+lazy import chardet
 
 from bot.domain.common.errors import file_error
 from bot.domain.common.text import normalise_line
@@ -230,14 +231,15 @@ def _decode_legacy(data: bytes, hint: str, country: str | None) -> Decoded:
 
 def _confidences(sample: bytes) -> Mapping[str, float]:
     """Return chardet's confidence for each code page."""
-    # Imported lazily: rarely needed and slow to load.
-    results = import_module("chardet").detect_all(
+    results = chardet.detect_all(
         sample,
         ignore_threshold=True,
         compat_names=False,
         include_encodings=CODE_PAGES,
     )
-    return {result["encoding"]: result["confidence"] for result in results}
+    return {
+        page: result["confidence"] for result in results if (page := result["encoding"])
+    }
 
 
 def _count_oddities(text: str) -> int:

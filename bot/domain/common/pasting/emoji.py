@@ -4,6 +4,8 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
+lazy from rich.emoji import Emoji, NoEmoji
+
 # The contents of a character class: pictographs, with their joiners and selectors.
 PICTOGRAPHS = "\u2300-\u2bff\U0001f300-\U0001faff\u200d\ufe0f"
 # Links and code are matched only to be skipped.
@@ -55,8 +57,6 @@ def replace_codes(text: str, declared: Mapping[str, str]) -> str:
 
 
 def _look_up(name: str) -> str:
-    from rich.emoji import Emoji, NoEmoji  # noqa: PLC0415 - lazy, for a fast start
-
     if flag := _FLAG.fullmatch(name):
         return "".join(chr(ord(letter) + _FLAG_OFFSET) for letter in flag[1] or flag[2])
     try:

@@ -6,6 +6,8 @@ from dataclasses import dataclass, field, replace
 from functools import cache
 from typing import TYPE_CHECKING
 
+lazy from markdown_it import MarkdownIt
+
 from bot.domain.common.rich_text.blocks import (
     BlockKind,
     RichBlock,
@@ -15,8 +17,7 @@ from bot.domain.common.rich_text.blocks import (
 )
 from bot.domain.common.rich_text.signs import keep_signs_in_words
 
-if TYPE_CHECKING:
-    from markdown_it import MarkdownIt
+if TYPE_CHECKING:  # a dataclass would resolve a lazy import at once
     from markdown_it.token import Token
 
 _INDENT = 4
@@ -25,8 +26,6 @@ _PLAIN_URL = re.compile(r"https?://[^\s<>\\]+")
 
 @cache
 def _parser() -> MarkdownIt:
-    from markdown_it import MarkdownIt  # noqa: PLC0415 - lazy, for a fast start
-
     reader = MarkdownIt("commonmark", {"html": False}).enable("strikethrough")
     keep_signs_in_words(reader)
     # ``tidy`` validates URLs, and they are displayed as written.

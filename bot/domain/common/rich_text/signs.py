@@ -5,11 +5,9 @@ CommonMark reads "3*500 and 2*40" as "3500 and 240", with the middle in italics.
 
 import re
 from functools import lru_cache
-from typing import TYPE_CHECKING
 
-if TYPE_CHECKING:
-    from markdown_it import MarkdownIt
-    from markdown_it.rules_inline import StateInline
+lazy from markdown_it import MarkdownIt
+lazy from markdown_it.rules_inline import StateInline
 
 _RUN = re.compile(r"\\.|\*+|`+")
 _SPACE = re.compile(r"\s")

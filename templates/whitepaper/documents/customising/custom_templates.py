@@ -9,6 +9,7 @@ from templates.whitepaper.documents.customising.template_sources import (
     SUFFIX,
     CustomTemplates,
 )
+lazy from templates.whitepaper.documents.customising import template_validation
 
 _NAME = re.compile(r"[a-z][a-z0-9_]{0,39}", re.ASCII)
 _MAX_BYTES = 100_000
@@ -26,8 +27,6 @@ def load(folder: Path | None) -> CustomTemplates:
     """
     if folder is None:
         return NO_CUSTOM_TEMPLATES
-    from templates.whitepaper.documents.customising import template_validation  # noqa: PLC0415 - most groups have none
-
     try:
         paths = (path for path in sorted(folder.iterdir()) if path.suffix == SUFFIX)
         sources = tuple(

@@ -35,6 +35,7 @@ from templates.whitepaper.documents.slides.texts import (
     paragraphs,
     speaker_notes,
 )
+lazy from templates.whitepaper.documents.slides import powerpoint
 
 
 def render(
@@ -48,9 +49,6 @@ def render(
     """
     if find_spec("pptx") is None:
         raise NotInstalledError("Slides are", extra="pptx")
-    # Imported here because python-pptx is optional.
-    from templates.whitepaper.documents.slides import powerpoint  # noqa: PLC0415
-
     boxes = [_find_practice(paper, number) for number in numbers]
     by_name = {picture.name: picture for picture in pictures}
     if not boxes:

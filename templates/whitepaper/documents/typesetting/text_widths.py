@@ -4,6 +4,8 @@ from functools import cache, lru_cache
 from pathlib import Path
 from typing import Any
 
+lazy from PIL import ImageFont
+
 from templates.common.typesetter import FONTS
 
 _UNITS = 1000
@@ -44,6 +46,4 @@ def _width(character: str) -> float:
 
 @cache
 def _font() -> Any:
-    from PIL import ImageFont  # noqa: PLC0415 - only now: the start stays quick
-
     return ImageFont.truetype(Path(FONTS, "OpenSans-Regular.ttf"), _UNITS)

@@ -5,6 +5,8 @@ from collections.abc import Sequence
 from dataclasses import replace
 from io import BytesIO
 
+lazy from PIL import Image
+
 from bot.domain.practices.images import LOGO, Picture, as_copy_of
 
 # Slack's forms take 10 MB. The rest is for the text, and for what an editor adds.
@@ -31,8 +33,6 @@ def _size(pictures: Sequence[Picture]) -> int:
 
 
 def _reduced(picture: Picture, scale: float) -> Picture:
-    from PIL import Image  # noqa: PLC0415 - only now: the start stays quick
-
     if not picture.is_uploaded or picture.name == LOGO:
         return picture
     output = BytesIO()

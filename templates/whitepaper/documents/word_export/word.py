@@ -10,6 +10,9 @@ from importlib.util import find_spec
 from bot.domain.common.errors import NotInstalledError
 from bot.domain.practices.images import Picture
 from templates.whitepaper.documents.pages import ExportedFile, render_content
+lazy from templates.whitepaper.documents.word_export.word_document import (
+    WordDocumentBuilder,
+)
 
 
 def is_available() -> bool:
@@ -34,11 +37,6 @@ def render_docx(markdown: str, *, pictures: Sequence[Picture] = ()) -> ExportedF
         NotInstalledError: the library is not installed.
     """
     require_available()
-    # Imported here because the Word libraries are optional.
-    from templates.whitepaper.documents.word_export.word_document import (  # noqa: PLC0415
-        WordDocumentBuilder,
-    )
-
     content = render_content(markdown, pictures)
     paper = WordDocumentBuilder(content.front_matter, pictures)
     paper.write(content)
