@@ -10,7 +10,7 @@ from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import ItemValues
 from bot.domain.minutes.notes.phrases import any_of
 from bot.domain.minutes.notes.prose import split_statements
-from bot.domain.minutes.notes.signals import DAY, EXTENSION, HANDOVER
+from bot.domain.minutes.notes.signals import DAY, EXTENSION, HANDOVER, NEW_OWNER
 from bot.domain.minutes.notes.vocabulary import HEDGE, mentions
 from bot.domain.minutes.task_results import results_of
 from bot.domain.minutes.task_words import stems
@@ -32,7 +32,8 @@ _DEADLINE = (
     rf"|(?:needs? )?{EXTENSION}"
 )
 _UNSETTLED = any_of(rf"""{HEDGE}, if, unless, whether, could(?! not), would, should,
-    may (?!\d)\w+, (?:wonder|refus|declin|reject)\w*,
+    may (?!\d)\w+, (?:goes to|now with) \w+ for (?:comment|review|approval|check)\w*,
+    (?:wonder|refus|declin|reject)\w*,
     (?:not|cannot|never|\w+n.t)(?: be| been)? (?:{_MOVES}|(?:tak|hand|pass)\w+)""")
 _REQUEST = r"(?:propos|suggest)e?[sd]?|offer(?:ed|s to)|ask(?:s|ed)?|wants?"
 _GRANTED = "gave|given|granted|accepted|agreed|said yes"
@@ -44,6 +45,7 @@ _BARE_SUBJECT = re.compile(
     r"(?i)(?:^|[.;] )(?!now |it |this )(\w+) (?:is |was )?(?:moved|postponed|due) "
     r"(?:to |until |\d)"
 )
+_DEFINITE = re.compile(r"(?i)\bthe (\w+(?: \w+)?)")
 _PART_OF_TASK = "date deadline term rest"
 
 
@@ -52,6 +54,8 @@ def with_plain_changes(item: NotesItem, history: History) -> NotesItem:
     sentences = split_statements(item.comment)
     change = " ".join(dropwhile(_states_no_change, sentences))
     if not change or _is_unsettled(change):
+        return item
+    if any(_is_about_other_work(each, item) for each in sentences):
         return item
     # "The room is booked, but moved to 3 May" may be finished work.
     if mentions(f"(?:is|are|been) (?:{results_of(item.outcome.text)})", change):
@@ -70,6 +74,13 @@ def with_plain_changes(item: NotesItem, history: History) -> NotesItem:
 def _is_unsettled(change: str) -> bool:
     is_pending = mentions(_REQUEST, change) and not mentions(_GRANTED, change)
     return "?" in change or is_pending or mentions(_UNSETTLED, change)
+
+
+def _is_about_other_work(sentence: str, item: NotesItem) -> bool:
+    """Whether a sentence is like "Jo is now responsible for the budget"."""
+    subjects = _DEFINITE.findall(sentence.partition(",")[0])
+    is_own = not subjects or stems(" ".join(subjects)) & stems(item.outcome.text)
+    return mentions(NEW_OWNER, sentence) and not is_own
 
 
 def _states_no_change(sentence: str) -> bool:

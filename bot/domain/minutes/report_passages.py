@@ -40,7 +40,7 @@ _NEXT_SUBJECT = re.compile(
     r"(?<=,) (?=(?:the )?(?!it |they |this |which |that |but |and )[a-z][\w-]+"
     r" (?:is|are|was|were|slips?) |no news )|"
     r"(?<=,) (?=and the |(?:and|but|while) [A-ZÀ-Þ]\w)"
-    r"| (?=and the \w+(?: \w+){0,3} (?:is|are) )"
+    r"| (?=and the \w+(?: \w+){0,3} (?:is|are|ha(?:s|ve)) )"
     r"| (?=(?:and|so) (?:we|the group|the team) (?:agreed|decided|approved|chose) )"
     rf"| (?=(?:and|but|while) [A-ZÀ-Þ]\w+ (?:has|is|still|{signals.PAST})\b)"
 )

@@ -36,6 +36,8 @@ def read(line, heading="Actions"):
         "Flyer [Piet] 20 March",
         "Flyer (owner Piet, due March 20th)",
         "Flyer (Piet), 20 March",
+        "Flyer, assigned to Piet, by 20 March",
+        "Flyer. Assigned to Piet, due 20 March",
         "20 March - Piet - flyer",
         "Piet, flyer, 20 March",
         "Piet 20 March: flyer",
@@ -137,3 +139,9 @@ def test_later_task_belongs_to_the_last_owner_named():
 )
 def test_clause_that_cannot_stand_alone_stays_in_its_task(line):
     assert len(read_all(line)) == 1
+
+
+def test_assigned_to_inside_a_task_names_no_owner():
+    task = "Review the budget assigned to Piet"
+
+    assert read(f"Anna: {task}") == (task, ("Anna",), None)

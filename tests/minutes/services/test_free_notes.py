@@ -26,14 +26,14 @@ STATUSES = {"open": "open", "done": "done", "dropped": "cancelled"}
 # The most wrong results of each kind.
 LIMITS = {
     "tuning": {
-        "whole meeting": 75,
+        "whole meeting": 74,
         "done": 32,
-        "task": 26,
-        "extra": 25,
+        "task": 25,
+        "extra": 24,
         "decision": 21,
-        "dropped": 11,
+        "dropped": 10,
         "new date": 10,
-        "new owner": 6,
+        "new owner": 3,
     },
     "unseen": {
         "whole meeting": 32,

@@ -6,6 +6,7 @@ import pytest
 
 from bot.domain.minutes.drafts import FIRST_TO_REVIEW
 from bot.services.actions import commands as action_commands
+from bot.services.minutes.notes import answers
 
 from support.meetings.monthly_minutes import after_first_minutes, owner_of, shown, table
 
@@ -344,3 +345,82 @@ def test_promise_without_an_object_belongs_to_its_own_line(database):
     items = group.preview(2, PRESENT + lines).draft.items
 
     assert [item.text for item in items if not item.numbers] == ["Send a logo"]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "The registration page is now Anna's job.",
+        "The registration page is with Anna from now on.",
+        "Anna is now in charge of the registration page.",
+        "Anna replaces Piet for the registration page.",
+        "Registration page: Anna is now responsible.",
+        "Registration page: not started. From now on Anna is responsible for it.",
+        "Registration page: new owner Anna.",
+        "Registration page: now with Anna.",
+        "Registration page: not picked up yet. Goes to Anna, Piet is too busy.",
+        "Registration page: transferred to Anna.",
+        "Registration page: assigned to Anna, as Piet has no time.",
+        "Registration page: Piet has no time. Anna will look after it.",
+    ],
+)
+def test_statement_of_the_new_owner_is_a_handover(group, text):
+    group.save(2, PRESENT + text)
+
+    assert page_of(group) == ("Anna Tamm", date(2027, 2, 1), "open")
+    assert len(group.actions()) == len(ROWS)
+
+
+def test_responsibility_for_something_else_is_no_handover(group):
+    for report in (
+        "Piet is still responsible, Anna helps.",
+        "waiting for the text, which is now with Anna.",
+        "the draft goes to Anna for comments.",
+        "goes to Anna for comments.",
+        "now with Anna for review.",
+        "not ready. Anna is now responsible for marketing at her cluster.",
+        "not ready. Anna is now responsible for the budget.",
+        "not ready. Anna replaces Piet on the board.",
+        "not ready. The budget is now Anna's job.",
+        "not ready, the hosting firm has a new owner, says Anna.",
+    ):
+        items = group.preview(2, f"{PRESENT}Registration page: {report}").draft.items
+
+        changes = (item for item in items if item.numbers and item.changed_fields)
+        assert not any(item.selected for item in changes), report
+
+
+def test_agreed_role_is_a_decision(group):
+    text = "We agreed that Anna is now responsible for the newsletter"
+
+    group.save(2, f"{PRESENT}{text}.")
+
+    assert group.decisions() == [(2, text)]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "We can delete the action on the registration page.",
+        "Piet needn't bother with the registration page.",
+        "Registration page: won't do.",
+        "Registration page: closed without result.",
+    ],
+)
+def test_action_that_is_given_up_is_suggested_as_cancelled(group, text):
+    view = group.preview(2, PRESENT + text)
+
+    group.confirm(group.do(answers.accept_overlooked, token=view.draft.token))
+
+    assert group.statuses() == ["cancelled", "open"]
+
+
+@pytest.mark.parametrize(
+    ("room", "status"), [("has been booked", "done"), ("has not been booked", "open")]
+)
+def test_two_reports_in_the_perfect_tense_are_read_separately(group, room, status):
+    text = f"The registration page has been made and the room {room}."
+
+    group.save(2, PRESENT + text)
+
+    assert group.statuses() == ["done", status]

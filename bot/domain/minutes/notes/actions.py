@@ -70,8 +70,8 @@ _DASH = re.compile(
 )
 _OWNER_LABEL = rf"^{vocabulary.OWNER} "
 _FIELD = (
-    rf"(?:^|[(\[] ?| )(?:({vocabulary.OWNER})|({vocabulary.DUE})|{vocabulary.STATUS}) "
-    r"?: ?"
+    rf"(?:^|[(\[] ?| )(?:({vocabulary.OWNER})|({vocabulary.DUE})|{vocabulary.STATUS})"
+    r"(?: ?: ?|(?<=[,.] assigned to) )"
 )
 _STATE = f"{statuses.LEAD}({statuses.STATE})"
 _STATUS = (

@@ -65,7 +65,7 @@ _IMPERSONAL = (
     rf"(?= (?:that|we|on|no) (?!.*\b{vocabulary.OPINION}\b))"
     r"|(?<=\w - )(?:approved|agreed)(?=\.?$))\b"
 )
-_NOT_FOR_THE_REGISTER = f"{vocabulary.OPINION}|{signals.HANDOVER}"
+_NOT_FOR_THE_REGISTER = f"{vocabulary.OPINION}|{signals.TAKEOVER}"
 _AGREED_OPINION = rf" (?:that )?(?:this|it) (?:(?:is|would be) )?{vocabulary.OPINION}\b"
 _UNDERTAKES = "(?:is (?:also )?going|volunteered|(?:has )?agreed|promised|undertook)"
 _ASSIGNS = re.compile(

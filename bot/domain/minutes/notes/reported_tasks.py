@@ -47,7 +47,7 @@ _NO_TASK = (
     r"^(?:explain|present|introduce|clarify|summari[sz]e|describe|repeat|say|tell|show"
     r"|speak|chair|open|take (?:the )?(?:minutes|notes)|attend|join|come|visit)"
     # These say who carries on with something.
-    rf"|^\w+ (?:it|them)|{signals.HANDOVER}"
+    rf"|^\w+ (?:it|them)|{signals.TAKEOVER}"
     # What became of the request follows.
     r"|(?<=, )(?:but|and s?he)"
 )

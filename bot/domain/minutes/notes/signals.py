@@ -38,16 +38,29 @@ CALLED_OFF = any_of(rf"""{vocabulary.CANCELLED}, scrapp?(?:ed)?, shelved, called
     (?:drop|cancel) (?:(?:it|this)(?=\W*$|[,])|{vocabulary.THIS_ACTION}),
     we let (?:\w+ )?(?:go|fall), falls? away, (?:give|gave|given|giving) (?:\w+ )?up,
     no (?:need|point|sense), (?:not|\w+n.t) (?:\w+ ){{1,4}}any ?(?:more|further),
-    not \w+ed further, will not be done,
+    not \w+ed further, will not be done, (?:need not|needn.t) bother,
+    (?<=: )(?:won.t|will not) do(?=\W*$), closed without (?:a |any )?result,
+    (?<!not )(?<!t )(?:delete|remove) (?:{vocabulary.THIS_ACTION}|the (?:action|task)),
     (?:not|\w+n.t) go(?:ing)? (?:ahead|forward)""")
-HANDOVER = any_of(r"""(?:tak\w+|took|hand\w*) (?:\w+ ){0,3}?over, reassigned,
+_IN_CHARGE = "(?:responsible|in charge)"
+_FROM_NOW = "from now(?: on)?"
+# "Now responsible for marketing" is about something else.
+_OF_THIS = r"(?! (?:for|of) (?!it\b|this\b|the ))"
+NEW_OWNER = any_of(rf"""now {_IN_CHARGE}{_OF_THIS}, (?<!a )new owner,
+    {_FROM_NOW},? \w+ is {_IN_CHARGE}{_OF_THIS},
+    (?:{_IN_CHARGE}|is with \w+) {_FROM_NOW},
+    now \w+.s (?:job|task|responsibility), (?<=: )now with,
+    (?:transferred|delegated|(?<=: )assigned) to(?! the | an? ),
+    replaces \w+ (?:for|on), looks? after (?:it|this)""")
+TAKEOVER = any_of(r"""(?:tak\w+|took|hand\w*) (?:\w+ ){0,3}?over, reassigned,
     will (?:\w+ ){2,6}instead of (?!an? |the )\w+,
     overtakes?, off (?:my|his|her) hands, do them instead,
     instead of (?:me|him|her), continues? with (?:it|this), pick\w* (?:it|this) up,
     (?:do|finish|complete|handle|take|see)(?:e?s)? (?:it|this|that)(?! is| was| as),
     taking (?:it|this), mov\w+ (?:it |this )?from,
     (?:pass\w*|gives?|goes|hands?) (?:it |this |from \w+ )(?:on |over )?to,
-    (?:passes|(?:^|(?<=[-\d] )|(?<=so it ))goes|handed) to""")
+    (?:passes|(?:^|(?<=[-\d.:] )|(?<=so it ))goes|handed) to""")
+HANDOVER = f"(?:{TAKEOVER}|{NEW_OWNER})"
 _AMOUNT = rf"an?|{vocabulary.FEW}|\d"
 # Captures the length of a delay, apart from any "more".
 EXTENSION = (
