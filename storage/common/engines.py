@@ -50,7 +50,7 @@ def read_url(text: str) -> URL:
         url = make_url(text)
     except (sa.exc.ArgumentError, ValueError) as error:
         # The URL may contain a password: never show it, not even as a cause.
-        is_port = isinstance(error, ValueError)
+        is_port = isinstance(error.__cause__, ValueError)
         hint = _STRAY_AT if text.count("@") > 1 else _WRONG_PORT
         raise UnavailableError(hint if is_port else _WRONG_URL) from None
     kind = url.drivername.partition("+")[0]
