@@ -119,7 +119,7 @@ def test_recommendation_is_adopted_given_evidence_and_published(slack, convenor)
     message = wait_for_message(slack, member, "white paper has been published")
     paper = member.download(message.files[2]).decode()
     assert suffixes(message) == ["pdf", "docx", "md"]
-    assert "1 practice from 1 country, 1 recommendation" in message.text
+    assert "1 practice from 1 country and 1 recommendation" in message.text
     assert "**Addressed to:** Regional authorities." in paper
     link = "[Practice 1](#remote-heart-check-in-villages-practice-1)"
     assert f"**Evidence:** Remote heart check in villages ({link})." in paper

@@ -130,11 +130,11 @@ def test_errors_are_listed_and_nothing_is_imported(run, database, tmp_path):
 
 def test_missing_answers_and_encoding_note_are_listed(run, database, tmp_path):
     path = tmp_path / "half.txt"
-    path.write_bytes("## Title\nPôle santé".encode("cp1252"))
+    path.write_bytes("## Title\nAtención en A Coruña".encode("cp1252"))
 
     result = run("practice", "import", path, "--sponsor", "cl-ee", "--yes")
 
-    assert "  Pôle santé (still needed: The approach, " in result.stdout
+    assert "  Atención en A Coruña (still needed: The approach, " in result.stdout
     assert (
         "please check: This file isn't UTF-8, so I read it as Windows-1252 "
         "(Western Europe)."

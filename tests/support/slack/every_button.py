@@ -297,6 +297,7 @@ def _unseen_buttons(sig_id):
                 *uploads.GROUPS,
                 *uploads.KINDS,
                 uploads.OTHER,
+                uploads.REQUEST,
                 agendas.EDIT,
                 passages.CHOOSE,
             ),
