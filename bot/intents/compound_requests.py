@@ -25,6 +25,7 @@ _REPLIES = re.compile(
     r"(?i)I(?:.(?:ll|m)| (?:will|won.t|can(?:not|.t)?|am))?(?: not| also| able to)* "
     r"(?:come|coming|attend|join|make it|be there|be at the meeting|confirm)\b(?! from)"
 )
+_INTERJECTION = re.compile(r"(?i)(?:(?:oh|sorry|apologies|yes|no|ok)\b\W*)+")
 _ASSIGNS = re.compile(r"(?:<@\w+>|\b[A-Z]\w+) (?:to|will|should|[a-z]+es|[a-z]+ds) ")
 _REFERS_BACK = re.compile(
     r"(?i)\b(?:(?<!make )it|him|his|her|them|they|that one|afterwards|instead)\b"
@@ -166,6 +167,8 @@ def _is_reason(reply: _Part, before: _Part) -> bool:
 
 def _is_request(part: _Part) -> bool:
     """Whether a part asks for something, unlike "Good news from our side"."""
+    if _INTERJECTION.fullmatch(part.text):  # alone, it would pass for a reply
+        return False
     if part.is_in_progress:
         return True
     if part.intent == _LIST and " and " in part.text:

@@ -170,3 +170,12 @@ def test_splitting_loses_no_text(text):
     parts = split_requests(text, CATALOGUE, CONTEXT)
 
     assert sum(part.count("xyz") for part in parts) == text.count("xyz")
+
+
+@pytest.mark.parametrize(
+    "opening", ["sorry,", "Sorry!", "Oh sorry,", "Apologies,", "No,", "Yes,", "OK."]
+)
+def test_interjection_is_no_reply_to_a_meeting(opening):
+    text = f"{opening} the survey is for Piet"
+
+    assert split_requests(text, CATALOGUE, CONTEXT) == [text]
