@@ -45,7 +45,7 @@ _BARE_SUBJECT = re.compile(
     r"(?i)(?:^|[.;] )(?!now |it |this )(\w+) (?:is |was )?(?:moved|postponed|due) "
     r"(?:to |until |\d)"
 )
-_DEFINITE = re.compile(r"(?i)\bthe (\w+(?: \w+)?)")
+_WORDS_AFTER_THE = re.compile(r"(?i)\bthe (\w+(?: \w+)?)")
 _PART_OF_TASK = "date deadline term rest"
 
 
@@ -78,9 +78,11 @@ def _is_unsettled(change: str) -> bool:
 
 def _is_about_other_work(sentence: str, item: NotesItem) -> bool:
     """Whether a sentence is like "Jo is now responsible for the budget"."""
-    subjects = _DEFINITE.findall(sentence.partition(",")[0])
-    is_own = not subjects or stems(" ".join(subjects)) & stems(item.outcome.text)
-    return mentions(NEW_OWNER, sentence) and not is_own
+    first_clause = sentence.partition(",")[0]
+    subjects = " ".join(_WORDS_AFTER_THE.findall(first_clause))
+    if not (subjects and mentions(NEW_OWNER, sentence)):
+        return False
+    return stems(subjects).isdisjoint(stems(item.outcome.text))
 
 
 def _states_no_change(sentence: str) -> bool:

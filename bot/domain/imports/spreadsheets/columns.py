@@ -173,9 +173,8 @@ def match_columns(
     ``labels`` maps the questions on the group's own form to their fields.
     """
     if mapping and len(mapping.fields) == len(heads):
-        return mapping.kind, list(
-            map(_chosen_column, heads, mapping.fields, strict=True)
-        )
+        chosen = map(_chosen_column, heads, mapping.fields, strict=True)
+        return mapping.kind, list(chosen)
     sample = rows[:_SAMPLE]
     filled = [_filled_cells(sample, at) for at in range(len(heads))]
     column_types = []

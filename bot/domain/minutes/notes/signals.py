@@ -60,6 +60,7 @@ TAKEOVER = any_of(r"""(?:tak\w+|took|hand\w*) (?:\w+ ){0,3}?over, reassigned,
     taking (?:it|this), mov\w+ (?:it |this )?from,
     (?:pass\w*|gives?|goes|hands?) (?:it |this |from \w+ )(?:on |over )?to,
     (?:passes|(?:^|(?<=[-\d.:] )|(?<=so it ))goes|handed) to""")
+# Only a takeover rules out a decision or a new task: a new owner may be either.
 HANDOVER = f"(?:{TAKEOVER}|{NEW_OWNER})"
 _AMOUNT = rf"an?|{vocabulary.FEW}|\d"
 # Captures the length of a delay, apart from any "more".
