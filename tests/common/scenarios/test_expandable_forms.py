@@ -166,13 +166,24 @@ def input_value(person, name):
     return state.get("value") or state.get("selected_date")
 
 
+def saved_drafts(convenor):
+    with convenor.deps.db.read() as session:
+        return [row.typed for row in session.exec(select(UnsentFormRow))]
+
+
+def close_once_saved(slack, convenor, person, text):
+    """Close a form, whose draft is saved only after the acknowledgement."""
+    person.close_view()
+    slack.wait_until(lambda: text in str(saved_drafts(convenor)))
+
+
 @pytest.mark.slow
 def test_closed_form_offers_draft_restore(slack, convenor, chair):
     open_modal(slack, chair, "schedule")
     chair.fill({"title": "Kick-off", "day": "2027-02-09"})
     expand_form(slack, chair)
     chair.fill({"place": "Riga"})
-    chair.close_view()
+    close_once_saved(slack, convenor, chair, "Riga")
     view = open_modal(slack, chair, "schedule")
     assert input_value(chair, "title") != "Kick-off"
 
@@ -200,14 +211,9 @@ def test_draft_is_not_named_after_a_persons_id(slack, convenor, chair):
     ensure_cluster(convenor.deps.db, sig.id, "EE")
     open_invitation()
     chair.fill({"person": "UMEMBER", "organisation": "North Hospital"})
-    chair.close_view()
+    close_once_saved(slack, convenor, chair, "North Hospital")
 
     assert "Restore draft: North Hospital" in str(open_invitation())
-
-
-def saved_drafts(convenor):
-    with convenor.deps.db.read() as session:
-        return [row.typed for row in session.exec(select(UnsentFormRow))]
 
 
 def test_draft_belongs_to_one_meeting(slack, convenor, chair):
@@ -215,7 +221,7 @@ def test_draft_belongs_to_one_meeting(slack, convenor, chair):
     add_meeting(convenor, title="Second")
     open_modal(slack, chair, "move M-1")
     chair.fill({"title": "Mine"})
-    chair.close_view()
+    close_once_saved(slack, convenor, chair, "Mine")
 
     other = open_modal(slack, chair, "move M-2")
     assert "Restore draft" not in str(other)
