@@ -11,6 +11,7 @@ from bot.domain.minutes.notes.prose import split_statements
 from bot.domain.minutes.notes.vocabulary import mentions
 from bot.domain.minutes.task_results import (
     FINISHED,
+    is_refused,
     results_of,
     states_drop,
     states_result,
@@ -78,6 +79,9 @@ _ADJECTIVE = re.compile(r"\b(?:the|an?|most|least|very) \w+ed(?= \w)")
 _FINDINGS = re.compile(
     r"(\b(?:presented|showed) [^:.]+): (?!it\b|only |not |still )[^.]+"
 )
+_ASKED_ABOUT = re.compile(
+    r"^\w+(?: \w+)? asked about the ([\w ]+)\. (?=[^.]*\b[Ii]t\b)"
+)
 _ENQUIRY = "^(?:contact|ask|call|talk|speak|approach)"
 _REPLY = re.compile(
     r", they (?:are|were|like|said|want|have) [^.]+"
@@ -102,6 +106,7 @@ _VERDICT = re.compile(
     r"|(?:\b(?:can be|is|we)|'s) (?:tick(?:ed)? (?:it )?off|off (?:the|my) list)\b"
     rf"|\bso (?:this|that)(?: one| point)?(?: is|'?s) (?:{FINISHED}|closed|sorted)\b"
 )
+_OFF_THE_LIST = re.compile(rf"(?i)[,.;]? (?:so |and )?(?:it )?{signals.OFF_THE_LIST}")
 _GOES_ON = f"{signals.CHANGE}|still|yet|{_NOT_DROPPED}"
 _WORD = re.compile(r"\w+")
 
@@ -154,6 +159,8 @@ def progress_of(report: str, task: str, *, is_listed: bool) -> Progress:
         return Progress.DROPPED
     if mentions(signals.CALLED_OFF, others) and not mentions(_GOES_ON, others):
         return Progress.PROBABLY_DROPPED
+    if any(is_refused(each, task) for each in sentences):
+        return Progress.PROBABLY_DROPPED
     if mentions("^ask", task):  # elsewhere, having asked is only a first step
         others = re.sub(r"\basked\b", "approached", others)
     if is_unfinished(others) or not mentions(_OUTCOME, _status_in(others)):
@@ -163,7 +170,10 @@ def progress_of(report: str, task: str, *, is_listed: bool) -> Progress:
 
 def _without_content(report: str, task: str) -> str:
     """Leave out what came of a talk, mailing or enquiry, which is not its progress."""
-    report = _FINDINGS.sub(r"\1", report)
+    report = _FINDINGS.sub(r"\1", _ASKED_ABOUT.sub(r"\1: ", report))
+    rest = _OFF_THE_LIST.sub("", report)
+    if mentions(results_of(task), rest) and not signals.is_doubtful(rest):
+        report = rest
     if (
         mentions(f"^(?:{_SEND}|write to|publish|launch)", task)
         and last_step(task) == task

@@ -8,6 +8,7 @@ from bot.domain.minutes.comment_cells import coming_days
 from bot.domain.minutes.drafts import NotesItem
 from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import ItemValues
+from bot.domain.minutes.notes import assent
 from bot.domain.minutes.notes.phrases import any_of
 from bot.domain.minutes.notes.prose import split_statements
 from bot.domain.minutes.notes.signals import DAY, EXTENSION, HANDOVER, NEW_OWNER
@@ -36,7 +37,7 @@ _UNSETTLED = any_of(rf"""{HEDGE}, if, unless, whether, could(?! not), would, sho
     (?:wonder|refus|declin|reject)\w*,
     (?:not|cannot|never|\w+n.t)(?: be| been)? (?:{_MOVES}|(?:tak|hand|pass)\w+)""")
 _REQUEST = r"(?:propos|suggest)e?[sd]?|offer(?:ed|s to)|ask(?:s|ed)?|wants?"
-_GRANTED = "gave|given|granted|accepted|agreed|said yes"
+_GRANTED = rf"gave|given|granted|accepted|agreed|said yes|\w+{assent.AT_END}"
 _SUBJECT = re.compile(
     r"(?i)\b(?:the|our|his|her|their) (\w+(?: \w+)??) (?:is|are|was|were|has|have|will)"
     r" [^,.;]*\d"

@@ -29,7 +29,7 @@ from bot.domain.minutes.status_lists import report_lines
 from bot.domain.minutes.task_words import overlaps, stems
 
 _DELAYED = r"(?:not|\w+n.t) .* (?:will|(?:expects|hopes) to) (?:\w+ ){1,2}(?:it|them)"
-_ALTERS = f"{signals.CHANGE}|{signals.CALLED_OFF}|{_DELAYED}"
+_ALTERS = f"{signals.CHANGE}|{signals.CALLED_OFF}|{signals.DECIDED_AGAINST}|{_DELAYED}"
 _PROMISE = rf"will be \w+(?: out)? (?:by|before) (?:{signals.DAY}|\w+day|the end)"
 _MAX_LINES = 300
 _MAX_SENTENCES = 4

@@ -4,7 +4,7 @@ import re
 from calendar import month_abbr
 from collections.abc import Iterator, Sequence
 
-from bot.domain.minutes.notes import vocabulary
+from bot.domain.minutes.notes import signals, vocabulary
 from bot.domain.minutes.notes.phrases import any_of, set_of
 from bot.domain.minutes.notes.vocabulary import mentions
 from bot.domain.minutes.task_words import (
@@ -74,6 +74,10 @@ _GIVEN_UP = any_of(rf"""{_PASSIVE}dropped, drop(?!.* from), scrapp?(?:ed)?, aban
     shelved, binned, (?<=we )g[ai]ve up, ^ ?stopped(?: for good)?(?= *$),
     (?:not|will not|won.t) (?:go(?:ing)? ahead|(?:be )?pursued?|going to pursue),
     (?:no longer|not) (?:needed|required|relevant|necessary)(?: any ?more)?""")
+_REFUSAL = re.compile(
+    rf"(?i){signals.DECIDED_AGAINST} (?P<verb>\w+) (?P<object>[^,;.]+?)"
+    r"(?: after all| any ?more)?(?:[,;.]|$| because )"
+)
 # A meeting or a booking that is cancelled has to be arranged again.
 _ARRANGES = "meet visit call hold run host organise organize book reserve arrange find"
 _PARTICLE = r"(?: (?:out|a?round|in(?= the | his | her | our |\W*$)|up|off)\b)?"
@@ -137,6 +141,15 @@ def states_drop(sentence: str, task: str) -> bool:
     # A reason that names the task lets the rest use any one of its words.
     is_named = bool(stems(sentence) & main_stems(task))
     return is_named and any(stems(each) <= stems(task) for each in objects)
+
+
+def is_refused(sentence: str, task: str) -> bool:
+    """Whether a sentence is like "We decided not to make the flyer after all"."""
+    refusal = _REFUSAL.search(sentence)
+    if refusal is None or refusal["verb"] not in {"do", _verb_of(task)}:
+        return False
+    words = stems(refusal["object"])
+    return bool(words) and words <= stems(task)
 
 
 def _products(sentence: str, task: str) -> list[str]:

@@ -405,6 +405,10 @@ def test_agreed_role_is_a_decision(group):
         "Piet needn't bother with the registration page.",
         "Registration page: won't do.",
         "Registration page: closed without result.",
+        "Registration page: not done, we take it off the list.",
+        "Registration page: removed from the action list, we use another tool.",
+        "Piet proposed to drop the registration page. Everybody agreed.",
+        "We decided not to make a registration page after all.",
     ],
 )
 def test_action_that_is_given_up_is_suggested_as_cancelled(group, text):
@@ -424,3 +428,64 @@ def test_two_reports_in_the_perfect_tense_are_read_separately(group, room, statu
     group.save(2, PRESENT + text)
 
     assert group.statuses() == ["done", status]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Piet proposed to drop the registration page.",
+        "Piet proposed to drop the registration page. We decided against it.",
+        "We decided not to make the registration page public.",
+        "We decided not to translate the registration page.",
+        "Registration page: cannot be removed from the list yet.",
+        "Anna asked about the registration page. Piet showed an example from Ghent.",
+        "Is the registration page ready? Yes, since Monday.",
+    ],
+)
+def test_remark_that_settles_nothing_suggests_no_change(group, text):
+    view = group.preview(2, PRESENT + text)
+
+    while view.draft.overlooked:
+        view = group.do(answers.accept_overlooked, token=view.draft.token)
+    group.confirm(view)
+
+    assert page_of(group) == ("Piet Sousa", date(2027, 2, 1), "open")
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Registration page: done, can be removed from the list.",
+        "The registration page is online. We take it off the list.",
+        "Anna asked about the registration page. It has been online since Monday.",
+    ],
+)
+def test_finished_action_is_closed_whatever_surrounds_the_result(group, text):
+    view = group.preview(2, PRESENT + text)
+
+    assert not view.draft.overlooked
+    group.confirm(view)
+    assert group.statuses() == ["done", "open"]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "We decided to move the registration page to 1 March.",
+        "Anna proposed to move the registration page to 1 March. Everybody agreed.",
+        "Registration page: Piet proposed to postpone it to 1 March. No objections.",
+    ],
+)
+def test_agreed_postponement_starts_ticked(group, text):
+    group.save(2, PRESENT + text)
+
+    assert page_of(group) == ("Piet Sousa", date(2027, 3, 1), "open")
+
+
+def test_volunteer_for_unfinished_work_takes_over_its_action(group):
+    need = "The registration page still needs to be finished."
+    view = group.preview(2, f"{PRESENT}{need} Anna will do it by 1 March.")
+
+    group.confirm(view)
+
+    assert len(group.actions()) == 2

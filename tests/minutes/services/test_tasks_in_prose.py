@@ -102,7 +102,7 @@ def test_member_who_agrees_to_a_task_gets_it(group):
 def test_vague_task_names_the_only_subject_before_it(group):
     cases = {
         "The press release is ready. Piet will send it.": "Send it (press release)",
-        "We need a moderator. Piet will do this.": "Do this (moderator)",
+        "We need a moderator. Piet will do this.": "Provide a moderator",
         "Flyer: nice. Piet will print it.": "Print it (Flyer)",
         "The mayor saw the flyer. Piet will print it.": "Print it",
     }
@@ -441,3 +441,30 @@ def test_loose_sentence_is_suggested_only_if_it_sets_a_task(group, text, owners)
     items = group.preview(2, f"We had a long talk.\n\n{text}").draft.items
 
     assert [[KEYS[key] for key in item.owners] for item in items] == owners
+
+
+def test_volunteers_task_is_named_after_the_need(group):
+    cases = {
+        "Who can write the article? Piet volunteered.": "Write the article",
+        "Who writes the article? Piet, by 1 March.": "Write the article 1/3",
+        "Someone should call the hotel. Piet offered to do this.": "Call the hotel",
+        "We have to call the hotel - Piet will do it": "Call the hotel",
+        "The slides need to be updated. Piet takes this on.": "Update the slides",
+        "We need a flyer. Piet will do it.": "Provide a flyer",
+        "We must call by 9 March. Piet will do it by 1 March.": "Call 1/3",
+        "Anna asked if Piet could call the hotel by 1 March.": "Call the hotel 1/3",
+        "The venue is unclear. Piet will take care of this.": (
+            "Take care of this (venue)"
+        ),
+    }
+    for text, task in cases.items():
+        assert tasks(group, text) == [f"Piet {task}"], text
+
+
+def test_need_without_a_volunteer_is_no_task(group):
+    for text in (
+        "Who can write the article? Nobody volunteered.",
+        "We need a new logo. CEBR will do it.",
+        "Anna asked Piet to send the slides by 1 March. He said no.",
+    ):
+        assert tasks(group, text) == [], text

@@ -7,6 +7,7 @@ from dataclasses import replace
 from bot.domain.common.text import shorten
 from bot.domain.minutes.notes import (
     amendments,
+    assent,
     loose,
     motions,
     prose,
@@ -53,7 +54,7 @@ _LACKS_SUBJECT = (
     r"^(?:we )?(?:agreed|settled|decided|went|going|chose)(?: on| for| with)?"
     r" (?:the |option )?\S+(?: \S+)?$"
     r"|^(?:we|it was) (?:agreed|decided) (?:that we(?: will)?|(?:not )?to)"
-    r" \w+ (?:it|them)"
+    r" (?:\w+ (?:it|them)|do (?:so|this|that)(?=\.?$))"
 )
 _OWN_ITEM = (
     f"{vocabulary.ACTION}|{vocabulary.DECISION}|{vote_words.PROPOSAL}|will"
@@ -241,10 +242,32 @@ class DecisionCollector:
                 self._first_entry = None
             elif motions.introduces_motion(text):
                 self._motion = f"{text.rstrip('.: ')}:"
-            elif motions.is_formality(text):
-                self._add_formality(text, is_marked=text.startswith("RESOLVED"))
             else:
-                self._add_sentence(text, is_review=is_review)
+                self._add_statement(text, is_review=is_review)
+
+    def _add_statement(self, text: str, *, is_review: bool) -> None:
+        if self._answers_proposal(text) and not is_review:
+            self._add_proposal(text)
+        elif motions.is_formality(text):
+            self._add_formality(text, is_marked=text.startswith("RESOLVED"))
+        else:
+            self._add_sentence(text, is_review=is_review)
+
+    def _answers_proposal(self, text: str) -> bool:
+        """Whether a sentence in informal notes settles a suggestion just before it."""
+        if not self._assembly.may_be_casual or mentions(_FORMAL, self._motion):
+            return False
+        has_proposal = any(map(assent.may_be_proposal, self._context))
+        return has_proposal and assent.is_answer(text)
+
+    def _add_proposal(self, answer: str) -> None:
+        """Add a suggestion with its answer, as neither is a decision by itself."""
+        *earlier, last = self._context
+        debate = [] if assent.may_be_proposal(last) else earlier[-1:]
+        self._resolve(_joined(*debate, last, answer))
+        # After someone's objection, "Everyone agreed" may be about the objection.
+        if not (assent.is_proposal(last) and prose.may_be_settled(last)):
+            self._untick_last()
 
     def _follow_amendment(self, text: str) -> bool:
         """Add a carried amendment to its motion; return whether the text is used up."""
@@ -475,7 +498,8 @@ class DecisionCollector:
             or self._assembly.may_record(sentence)
             or (is_informal and loose.may_decide(sentence))
         ):
-            self._offer(sentence)
+            previous = self._context[-1:] if assent.is_answer(sentence) else []
+            self._offer(_joined(*previous, sentence))
 
     def _with_subject(self, sentence: str) -> str:
         """Replace "They" where the paragraph's last sentence is about the meeting."""
@@ -511,7 +535,7 @@ def _is_setback(sentence: str) -> bool:
 
 def _joined(*sentences: str) -> str:
     text = ". ".join(sentence.rstrip(".") for sentence in sentences if sentence)
-    return text[:MAX_ITEM_LENGTH]
+    return text.replace("?. ", "? ")[:MAX_ITEM_LENGTH]
 
 
 def _is_same_list(first: NotesLine, line: NotesLine) -> bool:

@@ -163,7 +163,8 @@ def _is_labelled_task(text: str) -> bool:
 
 def may_decide(sentence: str) -> bool:
     """Whether a sentence is like "We use Teams" or "From now on, we meet online"."""
-    if is_undecided(sentence) or mentions(vocabulary.HEDGE, sentence):
+    excluded = f"{vocabulary.HEDGE}|{signals.OFF_THE_LIST}"
+    if is_undecided(sentence) or mentions(excluded, sentence):
         return False
     return mentions(_DECIDES, sentence) or any(map(_is_doing, _WE.findall(sentence)))
 

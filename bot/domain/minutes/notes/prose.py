@@ -8,7 +8,7 @@ from itertools import chain, pairwise
 from bot.domain.common.folding import fold_aligned
 from bot.domain.common.sentences import sentence_spans
 from bot.domain.group.owners import means_everyone
-from bot.domain.minutes.notes import motions, signals, vocabulary, vote_words
+from bot.domain.minutes.notes import assent, motions, signals, vocabulary, vote_words
 from bot.domain.minutes.notes.people import (
     SHORT_LABEL,
     NameRecogniser,
@@ -190,9 +190,10 @@ def mentions_decision(sentence: str) -> bool:
 def is_clear_decision(sentence: str) -> bool:
     """Whether a sentence says that this meeting as a whole decided something."""
     text = fold_aligned(sentence)
-    excluded = f"{vocabulary.PROCEDURAL}|{vote_words.PUT_OFF}"
-    if is_undecided(sentence) or vocabulary.mentions(excluded, sentence):
+    if not may_be_settled(sentence):
         return False
+    if assent.is_accepted_proposal(sentence):
+        return True
     if match := pattern(_IMPERSONAL).search(text):
         is_opinion = pattern(_AGREED_OPINION).match(text, match.end())
         return not is_opinion and motions.is_about_this_meeting(text[: match.start()])
@@ -202,6 +203,12 @@ def is_clear_decision(sentence: str) -> bool:
     if match is None or not motions.is_about_this_meeting(match["reason"] or ""):
         return False
     return bool(match["firm"]) or _is_binding_agreement(match)
+
+
+def may_be_settled(sentence: str) -> bool:
+    """Whether a sentence is neither an open question nor only about procedure."""
+    excluded = f"{vocabulary.PROCEDURAL}|{vote_words.PUT_OFF}"
+    return not (is_undecided(sentence) or vocabulary.mentions(excluded, sentence))
 
 
 def _is_binding_agreement(match: re.Match[str]) -> bool:

@@ -36,6 +36,7 @@ from bot.domain.minutes.notes.people import (
 )
 from bot.domain.minutes.notes.reported_tasks import reported_task
 from bot.domain.minutes.notes.template.action_lines import read_tasks, with_topic
+from bot.domain.minutes.notes.volunteers import with_volunteers
 
 _GROUP_NAME = re.compile(
     r"(?i)(?:(?!the |an? )\w+ ){1,3}(?:sig|group|meeting)(?:[,:]| [-\u2013\d]|$)"
@@ -53,6 +54,9 @@ _FOR_ALL = re.compile(
     r"(?i)(?:all|every(?:one|body)|each cluster) (\w+?)s? .*\b(?:by|before) "
 )
 _DEFINITE = re.compile(r"\b(?:the|our) (?!next )|\)$")
+_DECLINES = (
+    r"^(?:but )?\w+ (?:said no|declined|refused|can.?t|cannot|has no time)(?=\W*$)"
+)
 _CONDITION = f"^(?:if|unless|in case|{vocabulary.HEDGE})"
 
 
@@ -85,7 +89,10 @@ class ProseTaskCollector:
     def add_paragraph(self, line: NotesLine, previous: str, *, is_review: bool) -> None:
         """Add the tasks of a paragraph; ``previous`` is the line above it."""
         people = self._reader.people
-        for before, sentence, after in _with_neighbours(line.text):
+        sentences = with_volunteers(line.text, people)
+        for before, sentence, after in _with_neighbours(sentences):
+            if vocabulary.mentions(_DECLINES, after) and self._reported_task(sentence):
+                continue
             topic = (
                 _label_of(sentence, people)
                 or _subject_of(sentence, before, people)
@@ -226,9 +233,9 @@ def _without_topic_before_all(sentence: str) -> str:
     return task if for_all and starts_with_verb(for_all[1]) else sentence
 
 
-def _with_neighbours(paragraph: str) -> Iterator[tuple[str, str, str]]:
+def _with_neighbours(sentences: Sequence[str]) -> Iterator[tuple[str, str, str]]:
     """Yield each sentence between the one before it and the one after it."""
-    padded = ["", *prose.split_statements(paragraph), ""]
+    padded = ["", *sentences, ""]
     return zip(padded, padded[1:], padded[2:], strict=False)
 
 

@@ -31,6 +31,7 @@ _WORDINGS = tuple(
     re.compile(rf"(?:^|(?<=: )){wording}")
     for wording in (
         rf"(?P<speaker>\w+(?: \w+)??) (?:also )?{_ASKED} {_OWNER} to {_TASK}",
+        rf"(?P<speaker>\w+(?: \w+)??) asked (?:if|whether) {_OWNER} could {_TASK}",
         rf"{_OWNER} (?:is|are|was|were) (?:invited|reminded|urged) to {_TASK}",
         rf"{_OWNER} (?:{vocabulary.SAID}|promised) that s?he (?:will|would) {_TASK}",
         rf"{_OWNER} (?:accepted|committed|kindly \w+ed|plans) to {_TASK}",
@@ -71,7 +72,7 @@ def reported_task(sentence: str, people: NameRecogniser) -> str:
 
 def _instruction(match: re.Match[str]) -> str:
     """Return a task's verb if it is a known one, and any subject of the passive."""
-    verb = _base_form(match["verb"])
+    verb = base_form(match["verb"])
     subject = match.groupdict().get("object")
     if subject and match["verb"] == "ready":
         return f"have the {subject} ready"
@@ -84,7 +85,7 @@ def _is_from_outside(match: re.Match[str], people: NameRecogniser) -> bool:
     return not (speaker.lower() in _INSIDERS or people.are_members(speaker))
 
 
-def _base_form(word: str) -> str:
+def base_form(word: str) -> str:
     """Return the verb of "books", "booking" or "booked", if it is a known one."""
     stem = re.sub(r"(?:ing|ed|e?s)$", "", word)
     forms = (word, vocabulary.IRREGULAR.get(word), stem, f"{stem}e")

@@ -2,7 +2,7 @@
 
 from calendar import month_abbr
 
-from bot.domain.minutes.notes import vocabulary
+from bot.domain.minutes.notes import assent, vocabulary
 from bot.domain.minutes.notes.phrases import any_of
 from bot.domain.minutes.notes.vocabulary import mentions
 
@@ -28,6 +28,11 @@ NO_WORK = any_of(rf"""am, is, are, was, were, be, ha(?:s|ve|d), do(?:es)? not, \
     finds? (?:it|this|that|(?:\w+ ){{1,4}}(?:too|very|quite|rather) \w+),
     asks? (?:if|whether|who|what|why|how|when|where),
     (?:open|close|begin|start|end|finish)s? (?:with|at|the meeting|the call)""")
+OFF_THE_LIST = (
+    r"(?:(?:we|can be|can|is|was) )*(?<!not )(?<!t )(?<!not be )"
+    r"(?:(?:take|remove|strike) (?:it|this)|taken|removed|struck)"
+    r" (?:off|from) the (?:action )?list"
+)
 CALLED_OFF = any_of(rf"""{vocabulary.CANCELLED}, scrapp?(?:ed)?, shelved, called off,
     stopped(?! \w), stopped for good, no longer (?:needs?|ha(?:s|ve)) to,
     binn(?:ed|ing), killed,
@@ -41,7 +46,9 @@ CALLED_OFF = any_of(rf"""{vocabulary.CANCELLED}, scrapp?(?:ed)?, shelved, called
     not \w+ed further, will not be done, (?:need not|needn.t) bother,
     (?<=: )(?:won.t|will not) do(?=\W*$), closed without (?:a |any )?result,
     (?<!not )(?<!t )(?:delete|remove) (?:{vocabulary.THIS_ACTION}|the (?:action|task)),
-    (?:not|\w+n.t) go(?:ing)? (?:ahead|forward)""")
+    (?:not|\w+n.t) go(?:ing)? (?:ahead|forward), {OFF_THE_LIST},
+    (?:proposed|suggested) (?:to )?(?:drop|cancel|scrap)\w*(?=.*{assent.AT_END})""")
+DECIDED_AGAINST = "(?:decided|agreed) not to"
 _IN_CHARGE = "(?:responsible|in charge)"
 _FROM_NOW = "from now(?: on)?"
 # "Now responsible for marketing" is about something else.
@@ -56,7 +63,8 @@ TAKEOVER = any_of(r"""(?:tak\w+|took|hand\w*) (?:\w+ ){0,3}?over, reassigned,
     will (?:\w+ ){2,6}instead of (?!an? |the )\w+,
     overtakes?, off (?:my|his|her) hands, do them instead,
     instead of (?:me|him|her), continues? with (?:it|this), pick\w* (?:it|this) up,
-    (?:do|finish|complete|handle|take|see)(?:e?s)? (?:it|this|that)(?! is| was| as),
+    (?:do|finish|complete|handle|take|see)(?:e?s)?
+    (?:it|this|that)(?! is| was| as| off),
     taking (?:it|this), mov\w+ (?:it |this )?from,
     (?:pass\w*|gives?|goes|hands?) (?:it |this |from \w+ )(?:on |over )?to,
     (?:passes|(?:^|(?<=[-\d.:] )|(?<=so it ))goes|handed) to""")
@@ -72,7 +80,8 @@ CHANGE = any_of(rf"""{HANDOVER}, postpon\w+, delayed, pushed, slipped, extended,
     slips? to, (?:needs?|gets) (?:(?:{_AMOUNT}) more|another) (?:week|month)s?,
     held over, new (?:date|deadline|time), (?:needs?|gets|time) (?:until|till),
     more time, try(?:ing)? again,
-    we (?:move|push|shift|extend) (?:it|this|that|them)""")
+    we (?:move|push|shift|extend) (?:it|this|that|them),
+    (?:proposed|suggested|agreed|decided) (?:to move|moving)(?=.* to \d)""")
 _RESULT = f"{vocabulary.DONE}|(?!{CHANGE}){PAST}"
 DAY = rf"\d\d?(?:th|[./] ?\d+|(?: of)? (?:{'|'.join(month_abbr[1:]).lower()})\w*)"
 _IN_DOUBT = (

@@ -1,0 +1,78 @@
+"""Read the task in "Someone should call the hotel. Anna will do it"."""
+
+import re
+from collections.abc import Iterator
+
+from bot.domain.minutes.notes.models import MAX_ITEM_LENGTH
+from bot.domain.minutes.notes.people import NameRecogniser
+from bot.domain.minutes.notes.prose import split_statements
+from bot.domain.minutes.notes.reported_tasks import base_form
+
+_LABEL = r"(?P<label>[^:]{1,60}: )?"
+_MUST = r"(?:still |also )?(?:should|must|(?:ha(?:s|ve)|needs?) to)"
+_TASK = r"(?P<verb>[a-z]+)(?P<rest> [^,;]+?)"
+_NEEDS = tuple(
+    re.compile(rf"{_LABEL}(?i:{wording})[.?]?")
+    for wording in (
+        rf"who (?:(?:can|could|will|would|(?:wants|is going) to) )?{_TASK}",
+        rf"(?:some(?:one|body)|we) {_MUST} {_TASK}",
+        rf"we (?:still |also )?need (?:some(?:one|body)|a volunteer) to {_TASK}",
+        rf"(?P<object>the [^,;]+?) {_MUST} be (?P<verb>[a-z]+)(?P<rest>[^,;]*?)",
+        r"we (?:still |also )?need (?P<object>(?:an?|the|new|some) [^,;]+?)",
+    )
+)
+_UNDERTAKES = r"(?:will|(?:offered|volunteered|agreed|is going) to)"
+_DOES_IT = (
+    r"(?:(?:do(?:es)?|handles?|takes? care of|looks? after|sees? to|arranges?)"
+    r" (?:it|this|that|so)|takes? (?:it|this|that) on)"
+)
+_OFFER = re.compile(
+    r"(?P<owner>[A-ZÀ-Þ]\w*(?: (?:and )?[A-ZÀ-Þ]\w*)?)"
+    rf"(?: (?:{_UNDERTAKES} )?{_DOES_IT}| volunteered| offered| will|(?=, by ))"
+    r"(?:,?(?P<deadline> (?:by|before|until) [\w ./]+?))?\.?"
+)
+_OWN_DEADLINE = re.compile(r" (?:by|before|until) \d.*")
+# Whoever does this takes over an earlier task, which is no new one.
+_CONTINUES = frozenset({"finish", "complete", "finalise", "finalize"})
+_BEFORE_OFFER = re.compile(r"(?:[,;]|,? and|,? so| [-\u2013→]| [-=]>) (?=[A-ZÀ-Þ])")
+
+
+def with_volunteers(paragraph: str, people: NameRecogniser) -> list[str]:
+    """Return the sentences, with each need and its offer as "Anna will call …"."""
+    sentences: list[str] = []
+    for sentence in split_statements(paragraph):
+        if sentences and (task := _task(sentences[-1], sentence, people)):
+            sentences[-1] = task
+        else:
+            tasks = (_task(need, offer, people) for need, offer in _halves(sentence))
+            sentences.append(next(filter(None, tasks), sentence))
+    return sentences
+
+
+def _halves(sentence: str) -> Iterator[tuple[str, str]]:
+    for separator in _BEFORE_OFFER.finditer(sentence[:MAX_ITEM_LENGTH]):
+        yield sentence[: separator.start()], sentence[separator.end() :]
+
+
+def _task(need: str, answer: str, people: NameRecogniser) -> str:
+    offer = _OFFER.fullmatch(answer)
+    if offer is None or need[MAX_ITEM_LENGTH:]:
+        return ""
+    owner = people.author if offer["owner"] == "I" else offer["owner"]
+    match = next(filter(None, (each.fullmatch(need) for each in _NEEDS)), None)
+    instruction = _instruction(match) if match else ""
+    if not (match and instruction and people.are_members(owner)):
+        return ""
+    if offer["deadline"]:
+        instruction = _OWN_DEADLINE.sub("", instruction) + offer["deadline"]
+    return f"{match['label'] or ''}{owner} will {instruction}."
+
+
+def _instruction(need: re.Match[str]) -> str:
+    """Return what has to be done, or nothing if its verb is not a known one."""
+    parts = need.groupdict("")
+    verb = base_form(parts["verb"]) if "verb" in parts else "provide"
+    if not verb or verb in _CONTINUES:
+        return ""
+    subject = re.sub("^The ", "the ", parts.get("object", ""))
+    return f"{verb} {subject}".rstrip() + parts.get("rest", "")
