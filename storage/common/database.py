@@ -198,8 +198,9 @@ class Database:
             return not (self._is_sqlite and last.fetchone()[0])
 
     def close(self) -> None:
-        """Close all connections."""
-        self._engine.dispose()
+        """Close all idle connections; the next call closes any that are in use."""
+        # Engine.dispose() replaces the pool, which abandons the connections in use.
+        self._engine.pool.dispose()
 
     def _snapshot_options(self) -> dict[str, Any]:
         if self._is_sqlite:

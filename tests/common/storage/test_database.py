@@ -429,3 +429,14 @@ def test_write_lock_timeout_reports_busy(sqlite_database, monkeypatch):
         pass
     leave.set()
     thread.join()
+
+
+def test_connection_in_use_at_one_close_is_closed_by_the_next(sqlite_database):
+    with sqlite_database.read() as session:
+        connection = session.connection().connection.driver_connection
+        sqlite_database.close()
+
+    sqlite_database.close()
+
+    with pytest.raises(sqlite3.ProgrammingError, match="closed database"):
+        connection.execute("SELECT 1")

@@ -26,4 +26,4 @@ class Engines:
         """Close any connection that a job opened after its test had ended."""
         for (own_url, _), engine in self._cache.items():
             if own_url == url:
-                engine.dispose()
+                Database(engine).close()
