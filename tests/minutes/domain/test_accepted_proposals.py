@@ -50,6 +50,8 @@ def test_decision_that_refers_back_has_its_proposal(answer):
         f"{PROPOSAL}. Piet said that is too expensive. All agreed",
         "The workshop could be in Riga. Everybody was fine with that",
         "Should we meet in Riga? Everybody said yes",
+        "Should the workshop be hybrid? We decided yes",
+        "We discussed whether to charge a fee. We decided not to",
         "Anna showed the new logo. Everybody was happy with it",
         "Anna proposed to discuss the budget next time. Everybody agreed",
         "The ministry proposed a new law on data. It was approved",
@@ -68,3 +70,10 @@ def test_proposal_that_some_oppose_is_not_ticked():
     found = decisions(f"{PROPOSAL}. Not everybody was fine with that.")
 
     assert not any(is_ticked for _, is_ticked in found)
+
+
+@pytest.mark.parametrize("answer", ["Approved", "We approved it with one change"])
+def test_approval_keeps_what_was_presented(answer):
+    text = f"Anna presented the draft programme. {answer}"
+
+    assert decisions(f"{text}.") == [(text, True)]

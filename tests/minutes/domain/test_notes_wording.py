@@ -490,3 +490,19 @@ def test_first_sentence_may_say_whom_we_met_with():
         ["Eva"],
     )
     assert not parse(f"Funding\n\nIt is slow.\n\n{sentence}").present
+
+
+@pytest.mark.parametrize(
+    ("first_line", "task"),
+    [
+        ("Notes, 12 January 2027", "Print it"),
+        ("# Digital Health SIG", "Print it"),
+        ("Monthly call 12/1", "Print it"),
+        ("Call for papers", "Print it (Call for papers)"),
+        ("1. Spring meeting", "Print it (Spring meeting)"),
+    ],
+)
+def test_title_of_the_notes_is_no_topic(first_line, task):
+    (action,) = parse(f"{first_line}\n\nIt looks fine. Piet will print it.").actions
+
+    assert action.text == task

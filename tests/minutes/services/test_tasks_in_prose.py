@@ -468,3 +468,36 @@ def test_need_without_a_volunteer_is_no_task(group):
         "Anna asked Piet to send the slides by 1 March. He said no.",
     ):
         assert tasks(group, text) == [], text
+
+
+def test_task_is_found_after_a_clause_that_explains_it(group):
+    cases = {
+        "Piet knows a speaker and will invite him.": "Piet Invite him (speaker)",
+        "Anna has a template and will share it.": "Anna Share it (template)",
+        "I know the director and will ask her.": "Zora Ask her (director)",
+        "I promised to check the budget.": "Zora Check the budget",
+        "Reminder to all to send a logo by 1 March.": "all Send a logo 1/3",
+        "Each cluster is asked to send a logo by 1 March.": "all Send a logo 1/3",
+    }
+    for text, task in cases.items():
+        assert tasks(group, text) == [task], text
+
+
+def test_news_about_a_member_is_no_task(group):
+    assert tasks(group, "Anna has a new job and will leave in March.") == []
+
+
+def test_offer_is_kept_beside_the_task_that_follows_it(group):
+    text = "Piet offered to write the summary, Anna will review it."
+
+    items = group.preview(2, f"We had a long talk.\n\n{text}").draft.items
+
+    assert {item.text for item in items} == {"Write the summary", "Review it (summary)"}
+
+
+def test_month_does_not_hide_who_a_pronoun_means(group):
+    text = "Anna proposed a visit in May. She will book the bus."
+
+    (item,) = group.preview(2, f"We had a long talk.\n\n{text}").draft.items
+
+    assert [KEYS[key] for key in item.owners] == ["Anna"]

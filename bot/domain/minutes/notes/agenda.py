@@ -22,6 +22,7 @@ _MAX_TITLE = 50
 _MAX_LEAD_IN = 200
 _MAX_WORDS = 10
 _TITLE_END = re.compile(r"[.:;] | [-\u2013\u2014] | \(")
+_MEETING_TITLE = r"(?<!next )(?:notes|sig|meeting|call(?! for)|working group)"
 _LISTS = {NotesSection.ACTIONS, NotesSection.DECISIONS, NotesSection.MIXED}
 # Markdown's six levels rank first.
 _NUMBERED = 7
@@ -33,8 +34,8 @@ def with_agenda_items(lines: Sequence[NotesLine]) -> Iterator[NotesLine]:
     """Yield the lines with their ``agenda_item``. A summary or review has none."""
     sections = [section_of(line.text) for line in lines]
     counts = Counter(sections)
-    entries = {line for section, line in with_sections(lines) if section in _LISTS}
-    entries.update(_clauses(lines))
+    not_topics = {line for section, line in with_sections(lines) if section in _LISTS}
+    not_topics.update(_clauses(lines), filter(_names_meeting, lines[:1]))
     item = ""
     item_rank = _PLAIN
     summary_rank = None
@@ -48,7 +49,7 @@ def with_agenda_items(lines: Sequence[NotesLine]) -> Iterator[NotesLine]:
             yield replace(line, agenda_item=shorten(next(topics, item), _MAX_TITLE))
             continue
         title = _title(line)
-        rank = None if line in entries else _rank(line, title)
+        rank = None if line in not_topics else _rank(line, title)
         is_local = section in _LISTS and (
             counts[section] > 1 or introduces_resolutions(line.text)
         )
@@ -67,6 +68,11 @@ def with_agenda_items(lines: Sequence[NotesLine]) -> Iterator[NotesLine]:
                 item_rank = rank
                 summary_rank = None
         yield replace(line, agenda_item=item)
+
+
+def _names_meeting(line: NotesLine) -> bool:
+    """Whether a first line is like "Notes, 12 January", rather than the first item."""
+    return not line.is_numbered and mentions(_MEETING_TITLE, line.text)
 
 
 def _clauses(lines: Sequence[NotesLine]) -> Iterator[NotesLine]:

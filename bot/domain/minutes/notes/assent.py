@@ -22,20 +22,24 @@ _PREAMBLE = any_of(rf"""good idea, {_EVERYONE} liked {_THAT}, in the end,
     after (?:\w+ ){{0,2}}discussion""")
 _ASSENT = rf"(?:{_PREAMBLE},? (?:so |and )?)?{_CONSENT}"
 AT_END = rf"(?:[.,;]|,? and| -) {_ASSENT}(?=[.!]?$)"
-_REFUSAL = rf"(?:{_PREAMBLE},? )?{_EVERYONE} decided against {_THAT}"
+_VERDICT = (
+    rf"(?:{_PREAMBLE},? )?{_EVERYONE} "
+    rf"(?:decided (?:against {_THAT}|not to(?: do {_THAT})?|yes|no)|said no)"
+)
 _PROPOSES = r"(?<!the )(?<!not )(?:propose[sd]?|suggest(?:s|ed)?)"
 # "The ministry proposed a law" is news, and "The results suggest" proposes nothing.
 _OUTSIDER = rf"(?:the|an?|our) (?!chair|secretar|group|team)(?:\w+ ){{1,3}}{_PROPOSES}"
 # A later date for a task changes that task, and is no decision for the register.
 _DELAY = r"new deadline|more time|(?:postpon|mov|extend)\w* it"
 _WISH = any_of(r"""could, should, shall we, would (?:like|prefer), wants? to,
-    (?:idea|proposal|suggestion)(?= from| by|:| is| was), (?:how|what) about""")
+    (?:idea|proposal|suggestion)(?= from| by|:| is| was), (?:how|what) about,
+    discussed (?:whether|if)""")
 
 
 def is_answer(sentence: str) -> bool:
     """Whether a sentence only answers the one before it, as "Everyone agreed" does."""
     text = fold_aligned(sentence)
-    return bool(pattern(rf"(?:{_ASSENT}|{_REFUSAL})[.!]?").fullmatch(text))
+    return bool(pattern(rf"(?:{_ASSENT}|{_VERDICT})[.!]?").fullmatch(text))
 
 
 def is_proposal(sentence: str) -> bool:

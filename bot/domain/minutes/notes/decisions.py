@@ -51,6 +51,7 @@ _ONLY_THE_MEETING = r"^the (?:group|team) (?:reviewed|discussed|met)(?!.* with )
 _OWN_WORDS = r"^(?:\w+ ){0,3}we|^also agreed"
 _AMOUNT = re.compile(r"(?:[£$€] ?[\d,.]*\d|\d[.,]\d\d|\d ?€)$")
 _LACKS_SUBJECT = (
+    r"^we (?:approved|adopted) (?:it|them)|"
     r"^(?:we )?(?:agreed|settled|decided|went|going|chose)(?: on| for| with)?"
     r" (?:the |option )?\S+(?: \S+)?$"
     r"|^(?:we|it was) (?:agreed|decided) (?:that we(?: will)?|(?:not )?to)"
@@ -436,6 +437,8 @@ class DecisionCollector:
                 text = _joined(text, result)
             elif text == self._agenda_item and not self._assembly.is_formal:
                 text = f"{text}: {result}"
+            elif is_inferred and self._context and not self._assembly.is_formal:
+                text = _joined(text, result)
             # After "The motion was referred back", "All agreed" may be about that.
             is_doubted = self._motion and self._motion == self._doubted
             self._resolve(text)

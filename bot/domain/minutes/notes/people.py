@@ -30,7 +30,7 @@ _WITHIN = re.compile(
     r" (?:will|to|va|vont|wird|werden|zal|zullen|gaat|gaan) "
 )
 _FIRST_PERSON = re.compile(
-    r"I(?: will| shall| need to| have to| am going to|['\u2019]ll"
+    r"I(?: will| shall| (?:need|have|am going|promised) to|['\u2019]ll"
     r"|(?= (?P<present>\w+) .*\b(?:by|before|until) (?!I |we ))) "
 )
 _AND_I = re.compile(r"(?<= and )I(?: will|['\u2019]ll)(?= )")

@@ -48,7 +48,17 @@ _NO_TOPIC = (
     "|topic|follow.up|all|everyone"
 )
 _SUBJECT = re.compile(r"[A-ZÀ-Þ]\w+(?: [A-ZÀ-Þ]\w+)?(?=[ :])")
+_MONTH_OR_PLACE = re.compile(r"(?:(?<=\d )|(?<= in ))[A-Z]\w+")
 _SAME_DATE = re.compile(r",? (?:by |with )?(?:the )?same (?:date|deadline)(?=\W*$)")
+# "Jo knows a speaker and will invite him", and "Jo offered to write it, Al will…".
+_AFTER_ASSET = re.compile(
+    r"\b([A-ZÀ-Þ]\w*)( (?:knows?|ha(?:s|ve) (?:an?|some|good)|(?:is|am) in"
+    r" (?:contact|touch) with) [^,;.]{1,80}?),? and"
+    r"(?= will (?:ask|\w+ (?:it|them|him|her))\b)"
+)
+_AFTER_OFFER = re.compile(
+    r"( (?:offered|volunteered) to [^,;.]{1,120}?)(?:,|,? and) (?=[A-ZÀ-Þ]\w* will )"
+)
 _ARROW = re.compile(r"\w+ (?:[-=]>|→) ")
 _FOR_ALL = re.compile(
     r"(?i)(?:all|every(?:one|body)|each cluster) (\w+?)s? .*\b(?:by|before) "
@@ -89,7 +99,7 @@ class ProseTaskCollector:
     def add_paragraph(self, line: NotesLine, previous: str, *, is_review: bool) -> None:
         """Add the tasks of a paragraph; ``previous`` is the line above it."""
         people = self._reader.people
-        sentences = with_volunteers(line.text, people)
+        sentences = with_volunteers(_with_own_sentences(line.text), people)
         for before, sentence, after in _with_neighbours(sentences):
             if vocabulary.mentions(_DECLINES, after) and self._reported_task(sentence):
                 continue
@@ -233,6 +243,12 @@ def _without_topic_before_all(sentence: str) -> str:
     return task if for_all and starts_with_verb(for_all[1]) else sentence
 
 
+def _with_own_sentences(paragraph: str) -> str:
+    """Give a task a sentence of its own, where the clause before it would hide it."""
+    paragraph = _AFTER_ASSET.sub(r"\1\2. \1", paragraph)
+    return _AFTER_OFFER.sub(r"\1. ", paragraph)
+
+
 def _with_neighbours(sentences: Sequence[str]) -> Iterator[tuple[str, str, str]]:
     """Yield each sentence between the one before it and the one after it."""
     padded = ["", *sentences, ""]
@@ -253,7 +269,7 @@ def _antecedent(sentence: str, before: str, people: NameRecogniser) -> tuple[str
     subject = _SUBJECT.match(before)
     if not (subject and vocabulary.mentions("^s?he", sentence)):
         return ()
-    rest = re.sub(r"(?<=\d )[A-Z]\w+", "", before[subject.end() :])  # a month
+    rest = _MONTH_OR_PLACE.sub("", before[subject.end() :])
     is_alone = not any(map(str.isupper, rest))
     return (subject[0],) if is_alone and people.are_members(subject[0]) else ()
 
@@ -277,7 +293,8 @@ def _label_of(text: str, people: NameRecogniser) -> str:
 def _topic_of(line: NotesLine, previous: str) -> str:
     """Return a line's agenda item, or else a few words on the line above it."""
     item = "" if line.agenda_item.endswith(",") else line.agenda_item  # a greeting
-    return item or (previous if _PLAIN_HEADING.fullmatch(previous) else "")
+    is_heading = _PLAIN_HEADING.fullmatch(previous) and not _GROUP_NAME.match(previous)
+    return item or (previous if is_heading else "")
 
 
 def _unless_listed(

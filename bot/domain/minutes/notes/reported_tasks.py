@@ -23,7 +23,7 @@ _NAMES = r"(?P<owner>[A-ZÀ-Þ]\w+(?: (?:and )?[A-ZÀ-Þ]\w+)?)"
 # With another verb, such as "use", this would describe what they all do anyway.
 _FOR_ALL = (
     r"(?:The )?(?P<owner>(?:(?:All|Each|Every) )?(?i:cluster|member)s?"
-    r"|Every(?:one|body)|We all) (?:to |are asked to )?"
+    r"|Every(?:one|body)|We all) (?:to |(?:is|are) asked to )?"
     r"(?P<verb>(?:send|submit|nominate|check(?! in)|fill|collect|prepare|review|bring"
     r"|confirm)s?|reads)(?P<rest> .+)"
 )
@@ -35,6 +35,7 @@ _WORDINGS = tuple(
         rf"{_OWNER} (?:is|are|was|were) (?:invited|reminded|urged) to {_TASK}",
         rf"{_OWNER} (?:{vocabulary.SAID}|promised) that s?he (?:will|would) {_TASK}",
         rf"{_OWNER} (?:accepted|committed|kindly \w+ed|plans) to {_TASK}",
+        rf"(?:A r|R)eminder (?:to|for) {_OWNER}(?: to|:(?: please)?) {_TASK}",
         _AGREED,
         _FOR_ALL,
         rf"{_PASSIVE} by {_NAMES}(?P<rest>.*)",
