@@ -286,7 +286,8 @@ def _propose(request: Request, text: str) -> None:
     text = drafts.with_owner_first(text)
     names = owner_names(request)
     parsed = request.read(creation.interpret, text=text, names=names)
-    source = f"typed:{uuid.uuid5(uuid.NAMESPACE_OID, trigger).hex}"
+    # One command may list several actions.
+    source = f"typed:{uuid.uuid5(uuid.NAMESPACE_OID, trigger + text).hex}"
     co_owners = len(parsed.draft.co_owners)
     if 0 < len(parsed.full_title) <= MAX_TITLE and co_owners <= MAX_CO_OWNERS:
         request.reply(

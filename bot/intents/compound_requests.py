@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from bot.intents import slots
+from bot.intents.action_lists import announced_actions
 from bot.intents.catalogue import Catalogue
 from bot.intents.context import Context
 from bot.intents.long_requests import INSTRUCTION, fits_request, without_letter_form
@@ -32,8 +33,7 @@ _REFERS_BACK = re.compile(
     r"|\bth(?:is|at)\W*$|^(?:please )?tell (?!me\b)"
 )
 _ANNOUNCEMENT = re.compile(
-    r"(?i)^(?:\w+[,!] )?(?:two|three|a few|some|new)(?: new)? "
-    r"(?:things|actions|updates):\s+(?:[-*•] )?"
+    r"(?i)^(?:\w+[,!] )?(?:two|three|a few|some) (?:things|updates):\s+(?:[-*•] )?"
 )
 _ACTION = re.compile(r"\bA-\d")
 _IN_PROGRESS = re.compile(r"(?i)\b(?:not yet|still|almost|nearly|in progress)\b")
@@ -73,6 +73,8 @@ class _Part(NamedTuple):
 
 def split_requests(text: str, catalogue: Catalogue, context: Context) -> list[str]:
     """Return each request in a message; a reason or a detail stays with its request."""
+    if actions := announced_actions(text):
+        return [f"New action: {action}" for action in actions]
     if not fits_request(text):
         return [text]
     message = _ANNOUNCEMENT.sub("", without_letter_form(text))

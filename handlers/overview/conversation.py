@@ -12,6 +12,7 @@ from bot.domain.common.permissions import Permission
 from bot.domain.common.text import MENTION, decode_slack
 from bot.domain.meetings.views import MeetingFilter
 from bot.intents import catalogue, slots, subjects
+from bot.intents.action_lists import announced_actions, assigned_actions
 from bot.intents.choices import Invocation, Recognition
 from bot.intents.compound_requests import has_reply_to_meeting, split_requests
 from bot.intents.context import Context
@@ -97,6 +98,8 @@ def answer_sentence(command: str, request: Request, text: str) -> None:
     is_typo = is_one_word and request.listeners.help.nearest(command, first)
     # A button may replay a line that the user has confirmed as a task.
     is_confirmed = command == "/action" and "is_replayed" in request.args.body
+    if command == "/action" and not is_confirmed and _propose_each(request):
+        return
     found = Recognition(catalogue.UNCLEAR)
     if not (is_typo or is_confirmed or subjects.is_new_record(command, text)):
         found = _read_sentence(request, command, request.raw_arguments)
@@ -118,6 +121,16 @@ def answer_sentence(command: str, request: Request, text: str) -> None:
     else:
         useful = useful_buttons(request, command)
         request.reply(request.listeners.help.unknown(command, first, *useful))
+
+
+def _propose_each(request: Request) -> bool:
+    """Preview each action of a line that has several; return whether it has."""
+    tasks = assigned_actions(request.raw_arguments)
+    for task in tasks:
+        request.run_guarded(
+            partial(_run, request, Invocation("/action", f"add {task}"))
+        )
+    return bool(tasks)
 
 
 def _named_action(text: str, invocation: Invocation) -> str:
@@ -143,6 +156,8 @@ def _context_if_known(request: Request, text: str) -> Context:
 def _is_clear_request(request: Request, text: str) -> bool:
     """Whether a long message is a request, although it doesn't open like one."""
     words = _without_bot_mention(request, text)
+    if announced_actions(words):
+        return True
     if not fits_request(words):
         return False
     intents = _catalogue(request)

@@ -143,3 +143,22 @@ def test_overlong_title_is_kept_as_detail(slack, convenor, people):
     longer = "send the figures " * 300
     answer = run_command(slack, member, "/action", longer, "too long for an action")
     assert str(answer.blocks).count("figures") == 300
+
+
+@pytest.mark.parametrize("is_command", [True, False])
+def test_each_listed_action_is_previewed_and_saved(slack, convenor, people, is_command):
+    member = people[0]
+    tasks = "@other to book the room by 3 May\n@member to print the flyer by 5 May"
+    channel = CHANNEL if is_command else slack.workspace.direct_channel(member.id).id
+    if is_command:
+        member.command("/action", tasks, channel=channel)
+    else:
+        member.say(channel, f"New actions:\n{tasks}")
+    slack.wait_until(lambda: messages_with(member, channel, PROMPT)[1:])
+
+    for message in messages_with(member, channel, PROMPT):
+        member.press(message, "Save")
+
+    slack.wait_until(lambda: action_rows(convenor)[1:])
+    saved = {(row.title, row.due_on.day) for row in action_rows(convenor)}
+    assert saved == {("book the room", 3), ("print the flyer", 5)}

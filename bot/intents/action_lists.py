@@ -1,0 +1,48 @@
+"""Splits a list of new actions, so that each keeps its own owner and due date."""
+
+import re
+
+from bot.intents.long_requests import without_letter_form
+
+_MAX_ACTIONS = 10
+_HEADING = re.compile(
+    r"(?i)(?:\w+[,!] )?(?:(?:can|could) you )?(?:please )?"
+    r"(?:(?:add|create) (?:these|the following|two|three|four|some)(?: new)?"
+    r"|(?:(?:two|three|four|a few|some) )?new|two|three|four) "
+    r"(?:actions|action items|tasks)(?:,? please)?:\s*"
+)
+_BULLET = re.compile(r"(?m)^ *(?:[-*•] |\d\d?[.)] )")
+_OWNER = r"(?:<@[^>]+>|(?!(?:It|This|That|They|She|He) )[A-ZÀ-Þ]\w+)"
+_WILL = r"(?:to|will|should) (?!all\b)[a-z]"
+_ASSIGNMENT = rf"{_OWNER} (?:{_WILL}|[a-z]+[^s ]s [a-z])"
+# Without a date before it, "and Piet to…" or ", Word files…" belongs to the first task.
+_NEXT_ASSIGNMENT = re.compile(
+    rf"(?<!&amp)[;,.](?: and)? (?={_OWNER} {_WILL})"
+    rf"|(\b(?:by|before|until) [\w ./]{{1,30}}?)(?:,? and|[;,.]) (?={_ASSIGNMENT})"
+)
+# Notes have these beside their actions, and are read as a whole.
+_OTHER_SECTION = re.compile(
+    r"(?im):$|^\W*(?:(?:decision|agreed|present)s?:|next meeting)|\n\n"
+)
+
+
+def announced_actions(message: str) -> list[str]:
+    """Return the entries of a message that is only a list under "New actions:"."""
+    text = without_letter_form(message)
+    heading = _HEADING.match(text)
+    if heading is None or _OTHER_SECTION.search(text[heading.end() :]):
+        return []
+    return _entries(text[heading.end() :])
+
+
+def assigned_actions(text: str) -> list[str]:
+    """Return the entries of a text if there are several, each with its own owner."""
+    entries = _entries(text)
+    has_owners = all(re.match(_ASSIGNMENT, entry) for entry in entries)
+    return entries if entries[1:] and has_owners else []
+
+
+def _entries(text: str) -> list[str]:
+    lines = _NEXT_ASSIGNMENT.sub("\\1\n", _BULLET.sub("", text)).split("\n")
+    entries = [line.strip() for line in lines if line.strip()]
+    return [] if entries[_MAX_ACTIONS:] else entries
