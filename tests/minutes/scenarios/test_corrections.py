@@ -33,8 +33,11 @@ def clock():
 
 
 def undo(group, confirmation="have been posted"):
+    answer = "I've posted a correction"
+    earlier = len(messages_with(group.chair, answer))
     group.chair.press(group.wait_for(group.chair, confirmation), "Undo")
-    reply = group.wait_for(group.chair, "I've posted a correction")
+    group.slack.wait_until(lambda: messages_with(group.chair, answer)[earlier:])
+    reply = group.wait_for(group.chair, answer)
     tick(group.convenor)
     return reply
 

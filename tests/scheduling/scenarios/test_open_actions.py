@@ -171,7 +171,7 @@ def test_long_list_is_moved_in_parts(group):
     group.move(THURSDAY)
 
     group.chair.press(group.wait_for(QUESTION), "Move")
-    group.wait_for("16 open actions are")
+    group.wait_for("but 16 open actions are")
 
     assert group.due_dates() == [THURSDAY] * 100 + [TUESDAY] * 16
     assert "list the other 1 once" in str(group.wait_for(QUESTION).blocks)
