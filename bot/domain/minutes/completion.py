@@ -48,8 +48,8 @@ _QUANTITY = re.compile(
 )
 _COUNT = rf"\d|{vocabulary.FEW}"
 _FRACTION = rf"so far|\d+(?= ?%)|({_COUNT}) (?:out )?of (?:the )?(?!\1)(?:{_COUNT})"
-_IN_PLACE = any_of("""in(?! on| the middle| touch| contact| charge), out, up, through,
-    available, working(?! on)""")
+_IN_PLACE = any_of(r"""in(?! on| the middle| touch| contact| charge), out, up, through,
+    available, working(?! on), there(?=\W*$)""")
 _OUTCOME = any_of(rf"""{signals.PAST}, {vocabulary.DONE}, ready, live, online, ok,
     (?<=: )yes(?=\W*$),
     ha(?:s|ve) (?:now |them )?all, final(?![ -]\w),

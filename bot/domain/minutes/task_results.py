@@ -27,7 +27,7 @@ _SENT = any_of(rf"""sent, circulated, distributed, shared, submitted, e?mailed,
     (?:went|gone) (?:out|round|around|off|in), {_IS}out(?! of| for)""")
 _WE_HAVE = "(?:(?<=we )|(?<=we now ))have(?= an? )"
 _COLLECTS = "get collect gather obtain request"
-_PRODUCED = f"{_COMPLETED}|ready|written|{_PUBLISHED}|{_SENT}|{_RECEIVED}"
+_PRODUCED = f"{_COMPLETED}|ready|written|{_IS}there|{_PUBLISHED}|{_SENT}|{_RECEIVED}"
 # By a task's verb, what else shows that it is done. A finished text is not yet sent.
 _RESULTS = {
     "write draft prepare make create set build design compile produce draw put": (
@@ -45,7 +45,8 @@ _RESULTS = {
     "book reserve secure fix schedule arrange confirm find": (
         f"{_COMPLETED}|booked|reserved|secured|confirmed|fixed|arranged|{_WE_HAVE}"
     ),
-    "ask apply": f"{_COMPLETED}|granted|approved",
+    "ask apply": f"{_COMPLETED}|granted|approved|said yes",
+    "invite": f"{_COMPLETED}|confirmed|accepted",
     "look search": f"{_COMPLETED}|found|{_WE_HAVE}",
     "hold run host organise organize": f"{_COMPLETED}|held|ran|(?:took|taken) place",
     "talk speak meet contact call approach": (

@@ -9,6 +9,7 @@ from bot.domain.minutes.notes.vocabulary import FILLERS, mentions
 
 PREPOSITION = re.compile(" (?:of|for|from|to|into|in|on|at|with|about) ")
 _ASKS_FOR = re.compile(r"Ask (?:the )?\w+ for ")
+_OBJECT_IN_BRACKETS = re.compile(r"^(\w+) (?:it|them|him|her)\b.* \(([^()]+)\)$")
 _INTRO = re.compile(r"(?i)\bintro\b")
 _CHAPTER = re.compile(r"(?<![\w.])[Cc]h(?:ap)?(?:\.? |\.|(?=\d))")
 # A paper has several of each, and tells them apart by the word before or a number.
@@ -37,7 +38,7 @@ def _spelled_out(text: str) -> str:
 
 def main_stems(task: str) -> set[str]:
     """Return the stems of a task's verb and object."""
-    first, *rest = PREPOSITION.split(task)
+    first, *rest = PREPOSITION.split(_OBJECT_IN_BRACKETS.sub(r"\1 \2", task))
     # The object of "Apply for the permit" or "Ask Jo for a permit" follows "for".
     has_object = " " in first and not _ASKS_FOR.match(task)
     return stems(first if has_object else " ".join([first, *rest[:1]]))

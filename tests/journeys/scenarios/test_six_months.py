@@ -69,7 +69,11 @@ def send_survey(months):
 def reply_to_invitation(months, ref):
     bruno = months.bruno
     bruno.command("/meeting", "next", channel=CHANNEL)
-    bruno.press(months.stage.ephemeral(bruno, ref, "Attending"), "Attending")
+    card = months.stage.ephemeral(bruno, ref, "Attending")
+    before = str(bruno.messages(CHANNEL))
+    bruno.press(card, "Attending")
+    # The answer must arrive before the clock moves on and its URL expires.
+    months.slack.wait_until(lambda: str(bruno.messages(CHANNEL)) != before)
 
 
 @pytest.mark.slow

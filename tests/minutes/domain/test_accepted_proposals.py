@@ -5,6 +5,7 @@ from datetime import date
 import pytest
 
 from bot.domain.minutes.notes import parse_notes
+from bot.domain.minutes.notes.prose import find_skipped_months
 
 HEAD = "Notes, 12 January 2027\nPresent: Anna Example, Piet van Proef\n\n"
 PROPOSAL = "Anna proposed to hold the workshop in Riga"
@@ -77,3 +78,15 @@ def test_approval_keeps_what_was_presented(answer):
     text = f"Anna presented the draft programme. {answer}"
 
     assert decisions(f"{text}.") == [(text, True)]
+
+
+def test_decision_about_them_says_who_they_are():
+    text = "Piet asked whether outsiders can write. We decided that they can"
+
+    assert decisions(f"{text}.") == [(text, True)]
+
+
+def test_proposal_to_skip_a_meeting_names_its_month():
+    text = "I proposed to skip the April meeting. All agreed."
+
+    assert find_skipped_months(text) == ["April"]

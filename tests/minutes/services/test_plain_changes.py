@@ -489,3 +489,21 @@ def test_volunteer_for_unfinished_work_takes_over_its_action(group):
     group.confirm(view)
 
     assert len(group.actions()) == 2
+
+
+@pytest.mark.parametrize(
+    ("task", "report", "status"),
+    [
+        ("Draft an outline", "The outline is there.", "done"),
+        ("Draft an outline", "The outline is not there yet.", "open"),
+        ("Ask CEBR for a budget", "CEBR said yes to the budget.", "done"),
+        ("Ask CEBR for a budget", "CEBR said no decision on the budget yet.", "open"),
+        ("Invite him to the fair (professor)", "The professor has confirmed.", "done"),
+    ],
+)
+def test_result_may_be_an_answer_or_mere_presence(database, task, report, status):
+    group = after_first_minutes(database, table(f"1 | {task} | Piet | | Open"))
+
+    group.save(2, PRESENT + report)
+
+    assert group.statuses() == [status]

@@ -501,3 +501,39 @@ def test_month_does_not_hide_who_a_pronoun_means(group):
     (item,) = group.preview(2, f"We had a long talk.\n\n{text}").draft.items
 
     assert [KEYS[key] for key in item.owners] == ["Anna"]
+
+
+def test_pronoun_gets_its_subject_past_a_purpose_or_a_lead_in(group):
+    cases = {
+        "We need a form for the workshop. Piet will set it up.": "Set it up (form)",
+        "To get started we need a list. Piet will do this.": "Provide a list",
+        "Piet knows a nurse and will invite her to the fair.": (
+            "Invite her to the fair (nurse)"
+        ),
+    }
+    for text, title in cases.items():
+        assert tasks(group, text) == [f"Piet {title}"], text
+
+
+def test_helper_is_a_second_owner(group):
+    task = "Piet will find a venue for the workshop in May"
+    for helper in (", Anna will help him.", ". Anna helps."):
+        assert tasks(group, task + helper) == [
+            "Piet Anna Find a venue for the workshop in May"
+        ], helper
+
+
+def test_helper_from_outside_does_not_hide_the_task(group):
+    assert tasks(group, "Piet will book the room. Maria will help him.") == [
+        "Piet Book the room"
+    ]
+
+
+def test_shared_verb_and_deadline_reach_every_owner(group):
+    text = "Piet writes the foreword, Anna funding and Zora the annex."
+
+    assert tasks(group, f"{text} First drafts by 1 March.") == [
+        "Piet Write the foreword 1/3",
+        "Anna Write funding 1/3",
+        "Zora Write the annex 1/3",
+    ]

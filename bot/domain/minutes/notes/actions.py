@@ -154,7 +154,8 @@ class ActionReader:
         # Tasks that share a verb also share a final deadline.
         if actions and (both or text != written):
             due = self.read(last).due
-            actions[-1] = replace(actions[-1], due=actions[-1].due or due)
+            shared = -1 if both else 0
+            actions[shared:] = [replace(a, due=a.due or due) for a in actions[shared:]]
         return actions + self._read_steps(last, () if start else owners)
 
     def read_report(self, text: str) -> ProposedAction | None:

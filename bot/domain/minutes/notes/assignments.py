@@ -31,7 +31,10 @@ _OWNER_AND_DATE = re.compile(
     r"(?: [\u2013-]|^(?!Next )\w+(?: \w+){0,3}:) [A-ZÀ-Þ][\w /&]{1,40}, "
     r"(?:\d|end of )[^,]{1,20}$"
 )
-_ONLY_DEADLINE = re.compile(r"(?:(?:Deadline|Due(?: date| by)?)(?: is|:)?|By) (.+?)\.?")
+_ONLY_DEADLINE = re.compile(
+    r"(?:(?:Deadline|Due(?: date| by)?)(?: is|:)?|By"
+    r"|(?:(?:First d|D)rafts?|Texts?|All|Both) by) (.+?)\.?"
+)
 _DATE_IN_BRACKETS = re.compile(r"\(\d[^()]{1,20}\)\W*$")
 _HEDGE = f"{vocabulary.HEDGE}|can|could|would|(?<!the )(?<!in )may(?= [a-z])|not"
 _NO_TASK = "is|are|was|were|said|says|told|thinks"

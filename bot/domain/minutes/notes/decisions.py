@@ -51,12 +51,13 @@ _ONLY_THE_MEETING = r"^the (?:group|team) (?:reviewed|discussed|met)(?!.* with )
 _OWN_WORDS = r"^(?:\w+ ){0,3}we|^also agreed"
 _AMOUNT = re.compile(r"(?:[£$€] ?[\d,.]*\d|\d[.,]\d\d|\d ?€)$")
 _LACKS_SUBJECT = (
-    r"^we (?:approved|adopted) (?:it|them)|"
-    r"^(?:we )?(?:agreed|settled|decided|went|going|chose)(?: on| for| with)?"
+    r"^we (?:(?:approved|adopted) (?:it|them)|(?:agreed|decided) that (?:they|s?he))"
+    r"|^(?:we )?(?:agreed|settled|decided|went|going|chose)(?: on| for| with)?"
     r" (?:the |option )?\S+(?: \S+)?$"
     r"|^(?:we|it was) (?:agreed|decided) (?:that we(?: will)?|(?:not )?to)"
     r" (?:\w+ (?:it|them)|do (?:so|this|that)(?=\.?$))"
 )
+_PRONOUN = "it|them|they|s?he"
 _OWN_ITEM = (
     f"{vocabulary.ACTION}|{vocabulary.DECISION}|{vote_words.PROPOSAL}|will"
     f"|{vote_words.VOTE}|{vote_words.PASSED}|{vote_words.FAILED}"
@@ -515,7 +516,7 @@ class DecisionCollector:
         if not mentions(_LACKS_SUBJECT, decision):
             return decision
         # "It" is more often in the sentence before than in the heading.
-        is_explained = mentions("it|them", decision) and not self._is_new_paragraph
+        is_explained = mentions(_PRONOUN, decision) and not self._is_new_paragraph
         # Further down, the subject may have changed without a recognisable heading.
         is_near_heading = self._paragraphs <= _HEADING_AND_PARAGRAPH
         if self._agenda_item and is_near_heading and not is_explained:

@@ -13,7 +13,9 @@ _FIRST_TASK = re.compile(
     rf"(?: (?:will|to) (?P<verb>[a-z]+)|^\w+ (?P<present>[a-z]+)s) {_OBJECT}"
 )
 _NEXT_OWNER = re.compile(
-    rf"(?P<joint>,? and|[,;]) (?P<owner>[A-ZÀ-Þ]\w+(?: [A-ZÀ-Þ]\w+)?) {_OBJECT}"
+    rf"(?P<joint>,? and|[,;]) (?P<owner>[A-ZÀ-Þ]\w+(?: [A-ZÀ-Þ]\w+)?) "
+    # In the middle of such a list, a word without an article is an object too.
+    rf"(?:{_OBJECT}|(?=[a-z]+(?:,| and) [A-ZÀ-Þ]\w+ {_OBJECT}))"
 )
 # After these, "and Piet the budget" may name a second recipient.
 _TAKES_RECIPIENT = "send|give|show|tell|e?mail|offer|ask"

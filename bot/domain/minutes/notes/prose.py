@@ -91,7 +91,8 @@ _MEETING_OF = rf"(?:{_MONTHS} meetings?|meetings? in {_MONTHS})"
 _NO_MEETING_IN = re.compile(
     rf"(?i)\b(?:{_NO_MEETING} in {_MONTHS}"
     rf"|{_MEETING_OF} (?:(?:is|are|ha(?:s|ve) been|will be) )?cancell?ed"
-    rf"|(?:we(?: will)?|(?:agreed|decided) to) (?:skip|cancel) (?:the )?{_MEETING_OF})"
+    rf"|(?:we(?: will)?|(?:agreed|decided|proposed) to)"
+    rf" (?:skip|cancel) (?:the )?{_MEETING_OF})"
 )
 _AGREED_TO = r"(?:[^:.]{1,80}: )?(?:agreed|decided) (?:not )?to \w+ \S"
 _FULL_NAME = r"[A-ZÀ-Þ]\w+(?: [A-ZÀ-Þ]\w+)?"
@@ -144,6 +145,10 @@ _NOUN_PHRASE = re.compile(
     r"(?i)\b(?:(?:the|an?|our) |(?=(?!it|that|let)\w+'s \w))"
     rf"((?:\w+'s )?\w\w+(?: (?!\w+n't|(?:{_AFTER_NOUN}|{signals.PAST}|was|were"
     r"|ha[sd]|have|last|yesterday|today|still|looks|\w+ly)\b)\w+){0,2})"
+)
+# In "a form for the workshop", only the form is what "it" may refer to.
+_PURPOSE = re.compile(
+    r"(\b(?:the|an?|our)(?: \w+){1,3}) (?:for|of) (?:the|an?|our) \w+"
 )
 _PROMISE = re.compile(r"(\w+) (?:was|is) [\w ,]+ s?he promised (?:\w+ ){0,3}?to (.+)")
 _NO_PROGRESS = (
@@ -293,7 +298,7 @@ def only_noun(sentence: str, people: NameRecogniser) -> str:
     """Return what "it" may refer to: "the flyer", if a sentence names nothing else."""
     if label := short_label(sentence, people):
         return label
-    nouns = _NOUN_PHRASE.findall(sentence[:_MAX_TOPIC])
+    nouns = _NOUN_PHRASE.findall(_PURPOSE.sub(r"\1", sentence[:_MAX_TOPIC]))
     return nouns[0] if len(nouns) == 1 else ""
 
 

@@ -35,8 +35,8 @@ from bot.domain.minutes.notes.people import (
     starts_with_verb,
 )
 from bot.domain.minutes.notes.reported_tasks import reported_task
+from bot.domain.minutes.notes.task_sentences import task_sentences
 from bot.domain.minutes.notes.template.action_lines import read_tasks, with_topic
-from bot.domain.minutes.notes.volunteers import with_volunteers
 
 _GROUP_NAME = re.compile(
     r"(?i)(?:(?!the |an? )\w+ ){1,3}(?:sig|group|meeting)(?:[,:]| [-\u2013\d]|$)"
@@ -50,15 +50,6 @@ _NO_TOPIC = (
 _SUBJECT = re.compile(r"[A-ZÀ-Þ]\w+(?: [A-ZÀ-Þ]\w+)?(?=[ :])")
 _MONTH_OR_PLACE = re.compile(r"(?:(?<=\d )|(?<= in ))[A-Z]\w+")
 _SAME_DATE = re.compile(r",? (?:by |with )?(?:the )?same (?:date|deadline)(?=\W*$)")
-# "Jo knows a speaker and will invite him", and "Jo offered to write it, Al will…".
-_AFTER_ASSET = re.compile(
-    r"\b([A-ZÀ-Þ]\w*)( (?:knows?|ha(?:s|ve) (?:an?|some|good)|(?:is|am) in"
-    r" (?:contact|touch) with) [^,;.]{1,80}?),? and"
-    r"(?= will (?:ask|\w+ (?:it|them|him|her))\b)"
-)
-_AFTER_OFFER = re.compile(
-    r"( (?:offered|volunteered) to [^,;.]{1,120}?)(?:,|,? and) (?=[A-ZÀ-Þ]\w* will )"
-)
 _ARROW = re.compile(r"\w+ (?:[-=]>|→) ")
 _FOR_ALL = re.compile(
     r"(?i)(?:all|every(?:one|body)|each cluster) (\w+?)s? .*\b(?:by|before) "
@@ -99,7 +90,7 @@ class ProseTaskCollector:
     def add_paragraph(self, line: NotesLine, previous: str, *, is_review: bool) -> None:
         """Add the tasks of a paragraph; ``previous`` is the line above it."""
         people = self._reader.people
-        sentences = with_volunteers(_with_own_sentences(line.text), people)
+        sentences = task_sentences(line.text, people)
         for before, sentence, after in _with_neighbours(sentences):
             if vocabulary.mentions(_DECLINES, after) and self._reported_task(sentence):
                 continue
@@ -241,12 +232,6 @@ def _without_topic_before_all(sentence: str) -> str:
     task = after_topic(sentence)
     for_all = _FOR_ALL.match(task)
     return task if for_all and starts_with_verb(for_all[1]) else sentence
-
-
-def _with_own_sentences(paragraph: str) -> str:
-    """Give a task a sentence of its own, where the clause before it would hide it."""
-    paragraph = _AFTER_ASSET.sub(r"\1\2. \1", paragraph)
-    return _AFTER_OFFER.sub(r"\1. ", paragraph)
 
 
 def _with_neighbours(sentences: Sequence[str]) -> Iterator[tuple[str, str, str]]:

@@ -37,7 +37,8 @@ _GENERIC = (
 _VAGUE = re.compile(
     r"\w+(?: (?:it|them)\b.*| this(?: \w+)?|(?: \w+){1,3} of it)?"
     r"|Do (?:so|that)|Take care of (?:this|that)|Ask around"
-    r"|\w+ (?:him|her)|(?:Ask|Call|Contact) (?:his|her|their|our) \w+"
+    r"|\w+ (?:him|her)(?: (?:to|for) .*)?"
+    r"|(?:Ask|Call|Contact) (?:his|her|their|our) \w+"
     rf"|\w+(?: (?:an?|the|their|some|\d+|{FEW}))?"
     rf"(?: (?:short|first|new|final|possible))? (?:{_GENERIC})"
 )

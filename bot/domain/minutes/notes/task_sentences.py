@@ -1,4 +1,4 @@
-"""Read the task in "Someone should call the hotel. Anna will do it"."""
+"""Reword a paragraph so that each task is one sentence, with its owner first."""
 
 import re
 from collections.abc import Iterator
@@ -8,11 +8,14 @@ from bot.domain.minutes.notes.people import NameRecogniser
 from bot.domain.minutes.notes.prose import split_statements
 from bot.domain.minutes.notes.reported_tasks import base_form
 
-_LABEL = r"(?P<label>[^:]{1,60}: )?"
+_OPENING = (
+    r"(?P<label>[^:]{1,60}: )?"
+    r"(?i:(?:(?:for|to) [\w ]{1,40}?|first|now|then|so),? (?=we |some))?"
+)
 _MUST = r"(?:still |also )?(?:should|must|(?:ha(?:s|ve)|needs?) to)"
 _TASK = r"(?P<verb>[a-z]+)(?P<rest> [^,;]+?)"
 _NEEDS = tuple(
-    re.compile(rf"{_LABEL}(?i:{wording})[.?]?")
+    re.compile(rf"{_OPENING}(?i:{wording})[.?]?")
     for wording in (
         rf"who (?:(?:can|could|will|would|(?:wants|is going) to) )?{_TASK}",
         rf"(?:some(?:one|body)|we) {_MUST} {_TASK}",
@@ -35,10 +38,24 @@ _OWN_DEADLINE = re.compile(r" (?:by|before|until) \d.*")
 # Whoever does this takes over an earlier task, which is no new one.
 _CONTINUES = frozenset({"finish", "complete", "finalise", "finalize"})
 _BEFORE_OFFER = re.compile(r"(?:[,;]|,? and|,? so| [-\u2013→]| [-=]>) (?=[A-ZÀ-Þ])")
+# "Jo knows a speaker and will invite him", and "Jo offered to write it, Al will…".
+_AFTER_ASSET = re.compile(
+    r"\b([A-ZÀ-Þ]\w*)( (?:knows?|ha(?:s|ve) (?:an?|some|good)|(?:is|am) in"
+    r" (?:contact|touch) with) [^,;.]{1,80}?),? and"
+    r"(?= will (?:ask|\w+ (?:it|them|him|her))\b)"
+)
+_AFTER_OFFER = re.compile(
+    r"( (?:offered|volunteered) to [^,;.]{1,120}?)(?:,|,? and) (?=[A-ZÀ-Þ]\w* will )"
+)
+_WITH_HELPER = re.compile(
+    r"\b(?P<owner>[A-ZÀ-Þ]\w+)(?P<task> will [^,;.]{1,150}?)(?:[,.]|,? and) "
+    r"(?P<helper>[A-ZÀ-Þ]\w+) (?:will help|helps)(?: him| her)?(?=\.|$)"
+)
 
 
-def with_volunteers(paragraph: str, people: NameRecogniser) -> list[str]:
-    """Return the sentences, with each need and its offer as "Anna will call …"."""
+def task_sentences(paragraph: str, people: NameRecogniser) -> list[str]:
+    """Return the sentences; "We must call. Anna will do it" is "Anna will call"."""
+    paragraph = _with_helpers(_with_own_sentences(paragraph), people)
     sentences: list[str] = []
     for sentence in split_statements(paragraph):
         if sentences and (task := _task(sentences[-1], sentence, people)):
@@ -47,6 +64,22 @@ def with_volunteers(paragraph: str, people: NameRecogniser) -> list[str]:
             tasks = (_task(need, offer, people) for need, offer in _halves(sentence))
             sentences.append(next(filter(None, tasks), sentence))
     return sentences
+
+
+def _with_own_sentences(paragraph: str) -> str:
+    """Give a task a sentence of its own, where the clause before it would hide it."""
+    paragraph = _AFTER_ASSET.sub(r"\1\2. \1", paragraph)
+    return _AFTER_OFFER.sub(r"\1. ", paragraph)
+
+
+def _with_helpers(paragraph: str, people: NameRecogniser) -> str:
+    """Make Piet a second owner in "Anna will book the room, Piet will help her"."""
+
+    def reworded(match: re.Match[str]) -> str:
+        owners = f"{match['owner']} and {match['helper']}"
+        return owners + match["task"] if people.are_members(owners) else match[0]
+
+    return _WITH_HELPER.sub(reworded, paragraph)
 
 
 def _halves(sentence: str) -> Iterator[tuple[str, str]]:
