@@ -51,6 +51,7 @@ def test_decision_that_refers_back_has_its_proposal(answer):
         f"{PROPOSAL}. Piet said that is too expensive. All agreed",
         "The workshop could be in Riga. Everybody was fine with that",
         "Should we meet in Riga? Everybody said yes",
+        "Do we want a stand at the fair? Yes, everybody is in favour",
         "Should the workshop be hybrid? We decided yes",
         "We discussed whether to charge a fee. We decided not to",
         "Anna showed the new logo. Everybody was happy with it",

@@ -6,6 +6,7 @@ import pytest
 
 from bot.domain.minutes.notes import parse_notes
 from bot.domain.minutes.notes.mail import without_headers
+from bot.domain.minutes.notes.prose import find_all_present
 
 HEAD = "Notes, 12 January 2027\nPresent: Anna Example, Piet van Proef, Jo Doe\n\n"
 SLIDES = (("Anna",), "Send the slides")
@@ -506,3 +507,16 @@ def test_title_of_the_notes_is_no_topic(first_line, task):
     (action,) = parse(f"{first_line}\n\nIt looks fine. Piet will print it.").actions
 
     assert action.text == task
+
+
+@pytest.mark.parametrize(
+    "text",
+    ["We forgot the photo!", "We heard about the new law.", "We spent an hour on it."],
+)
+def test_irregular_past_tense_suggests_no_decision(text):
+    assert parse(HEAD + text).decisions == ()
+
+
+@pytest.mark.parametrize("label", ["Present", "Attending", "Attendees"])
+def test_everyone_may_be_listed_under_any_usual_label(label):
+    assert find_all_present(f"{label}: all\n\nWe talked.") == []

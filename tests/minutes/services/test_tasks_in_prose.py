@@ -475,6 +475,8 @@ def test_task_is_found_after_a_clause_that_explains_it(group):
         "Piet knows a speaker and will invite him.": "Piet Invite him (speaker)",
         "Anna has a template and will share it.": "Anna Share it (template)",
         "I know the director and will ask her.": "Zora Ask her (director)",
+        "Anna has done this before and will set the quiz.": "Anna Set the quiz",
+        "Anna will then analyse the answers.": "Anna Analyse the answers",
         "I promised to check the budget.": "Zora Check the budget",
         "Reminder to all to send a logo by 1 March.": "all Send a logo 1/3",
         "Each cluster is asked to send a logo by 1 March.": "all Send a logo 1/3",
@@ -484,7 +486,11 @@ def test_task_is_found_after_a_clause_that_explains_it(group):
 
 
 def test_news_about_a_member_is_no_task(group):
-    assert tasks(group, "Anna has a new job and will leave in March.") == []
+    for text in (
+        "Anna has a new job and will leave in March.",
+        "Zora has sent hers, Anna and Piet will follow this week.",
+    ):
+        assert tasks(group, text) == [], text
 
 
 def test_offer_is_kept_beside_the_task_that_follows_it(group):

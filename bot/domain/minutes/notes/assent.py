@@ -10,6 +10,7 @@ _THAT = any_of("that, this, it, (?:the|this|that|her|his) (?:idea|proposal|sugge
 _IS = "(?:is|are|was|were)"
 _CONSENT = any_of(rf"""{_EVERYONE} (?:{_IS} )?(?:all )?(?:ok(?:ay)?|fine|happy)
     (?:(?:with|about) {_THAT}|for this), {_EVERYONE} (?:{_IS} )?(?:ok(?:ay)?|fine),
+    {_EVERYONE} {_IS} in favou?r,
     {_EVERYONE} (?:agree[sd]?|said yes)(?: (?:with|on|to) {_THAT})?,
     {_EVERYONE} (?:accept|approv|support)e?[sd]? {_THAT},
     no(?:body| one) (?:objected|was against(?: {_THAT})?),
@@ -18,7 +19,7 @@ _CONSENT = any_of(rf"""{_EVERYONE} (?:{_IS} )?(?:all )?(?:ok(?:ay)?|fine|happy)
     (?:so |{_THAT} {_IS} )?(?:agreed|accepted|approved|decided)(?: by {_EVERYONE})?,
     {_EVERYONE} (?:agreed|decided) to do (?:so|{_THAT}),
     we(?:.ll| will)? (?:do|go with) {_THAT}""")
-_PREAMBLE = any_of(rf"""good idea, {_EVERYONE} liked {_THAT}, in the end,
+_PREAMBLE = any_of(rf"""yes, good idea, {_EVERYONE} liked {_THAT}, in the end,
     after (?:\w+ ){{0,2}}discussion""")
 _ASSENT = rf"(?:{_PREAMBLE},? (?:so |and )?)?{_CONSENT}"
 AT_END = rf"(?:[.,;]|,? and| -) {_ASSENT}(?=[.!]?$)"
@@ -31,7 +32,7 @@ _PROPOSES = r"(?<!the )(?<!not )(?:propose[sd]?|suggest(?:s|ed)?)"
 _OUTSIDER = rf"(?:the|an?|our) (?!chair|secretar|group|team)(?:\w+ ){{1,3}}{_PROPOSES}"
 # A later date for a task changes that task, and is no decision for the register.
 _DELAY = r"new deadline|more time|(?:postpon|mov|extend)\w* it"
-_WISH = any_of(r"""could, should, shall we, would (?:like|prefer), wants? to,
+_WISH = any_of(r"""could, should, (?:shall|do) we, would (?:like|prefer), wants? to,
     (?:idea|proposal|suggestion)(?= from| by|:| is| was), (?:how|what) about,
     discussed (?:whether|if)""")
 

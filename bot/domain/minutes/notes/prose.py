@@ -107,7 +107,7 @@ _SPEAKER = re.compile(
 )
 _WELCOMED = re.compile(rf"\bwelcomed ({_FULL_NAME})\b(?!['\u2019])")
 _ALL_PRESENT = re.compile(
-    r"(?im)(?:(?P<label>^\W{,4}(?:present|attendees|attendance|participants)\W{1,6})"
+    r"(?im)(?:(?P<label>^\W{,4}(?:present|attend\w+|participants)\W{1,6})"
     r"|^|[.,:(] ?)"
     r"(?:every(?:one|body)(?: else)?"
     r"|all(?: (?P<count>\w+))??(?: of us| clusters| members)?)"

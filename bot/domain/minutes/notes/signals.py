@@ -64,7 +64,7 @@ TAKEOVER = any_of(r"""(?:tak\w+|took|hand\w*) (?:\w+ ){0,3}?over, reassigned,
     overtakes?, off (?:my|his|her) hands, do them instead,
     instead of (?:me|him|her), continues? with (?:it|this), pick\w* (?:it|this) up,
     (?:do|finish|complete|handle|take|see)(?:e?s)?
-    (?:it|this|that)(?! is| was| as| off),
+    (?:it|this|that)(?! is| was| as| off the),
     taking (?:it|this), mov\w+ (?:it |this )?from,
     (?:pass\w*|gives?|goes|hands?) (?:it |this |from \w+ )(?:on |over )?to,
     (?:passes|(?:^|(?<=[-\d.:] )|(?<=so it ))goes|handed) to""")

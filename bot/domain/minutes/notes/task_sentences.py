@@ -44,6 +44,9 @@ _AFTER_ASSET = re.compile(
     r" (?:contact|touch) with) [^,;.]{1,80}?),? and"
     r"(?= will (?:ask|\w+ (?:it|them|him|her))\b)"
 )
+_EXPERIENCE = re.compile(
+    r" ha(?:s|ve) (?:done [\w ]+ before|experience[\w ]*),? and(?= will )"
+)
 _AFTER_OFFER = re.compile(
     r"( (?:offered|volunteered) to [^,;.]{1,120}?)(?:,|,? and) (?=[A-ZÀ-Þ]\w* will )"
 )
@@ -68,7 +71,7 @@ def task_sentences(paragraph: str, people: NameRecogniser) -> list[str]:
 
 def _with_own_sentences(paragraph: str) -> str:
     """Give a task a sentence of its own, where the clause before it would hide it."""
-    paragraph = _AFTER_ASSET.sub(r"\1\2. \1", paragraph)
+    paragraph = _AFTER_ASSET.sub(r"\1\2. \1", _EXPERIENCE.sub("", paragraph))
     return _AFTER_OFFER.sub(r"\1. ", paragraph)
 
 

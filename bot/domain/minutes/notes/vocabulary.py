@@ -302,8 +302,9 @@ NOTHING = _any(r"""none(?: .*)?, n/?a, nil, tb[acd], nothing(?: .*)?, nobody, au
     geen, ningun[oa]?, and \d+ more, completed since the last meeting""")
 
 # Between an owner and the task. After the first kind the task reads well on its own.
-WILL = _any("""to, will(?: also)?, shall, should, must, needs? to, is to, are to,
-    please, is going to, (?:has |have )?(?:agreed|offered|volunteered|promised) to,
+WILL = _any("""to, will(?: also| then| now)?, shall, should, must, needs? to,
+    is to, are to, please, is going to,
+    (?:has |have )?(?:agreed|offered|volunteered|promised) to,
     undertook to, agrees? to, (?:was|were|is|are) asked to,
     va, vont, doit, doivent, devra""")
 WILL_IN_SENTENCE = _any(r"""can, could, would, se charge, s'occupe, \w\w+[ei]r(?:a|ont),
@@ -366,8 +367,10 @@ NOT_A_TASK = _any("""(?:probably |also |unfortunately )?(?:be(?! responsible| in
     (?:take|go on|have) (?:a |some |annual |parental )?(?:leave|holidays?|vacation),
     change (?:jobs?|employers?), start (?:a|his|her) new job, step down, become(?! the),
     (?:go on|return from) (?:[a-z]+ )?leave, continue (?:working|to work) on,
-    leave (?:the|us|her|his), chair(?=[.]?$), im urlaub, abwesend, op vakantie, afwezig,
-    en (?:conges?|vacances), absente?, de vacaciones""")
+    leave (?:the|us|her|his), chair(?=[.]?$),
+    follow(?=[.]?$| soon| later| (?:this|next) (?:week|month)),
+    im urlaub, abwesend, op vakantie, afwezig, en (?:conges?|vacances), absente?,
+    de vacaciones""")
 
 NAME_PARTICLES = PARTICLES
 ARTICLES = _set("the le la les die der de het el")
