@@ -2,7 +2,9 @@
 
 import re
 
+from bot.domain.actions.drafts import MAX_TITLE
 from bot.intents.long_requests import without_letter_form
+from bot.intents.slots import REFERENCE
 
 _MAX_ACTIONS = 10
 _HEADING = re.compile(
@@ -22,7 +24,7 @@ _NEXT_ASSIGNMENT = re.compile(
 )
 # Notes have these beside their actions, and are read as a whole.
 _OTHER_SECTION = re.compile(
-    r"(?im):$|^\W*(?:(?:decision|agreed|present)s?:|next meeting)|\n\n"
+    r"(?im):$|^\W{0,4}(?:(?:decision|agreed|present)s?:|next meeting)|\n\n"
 )
 
 
@@ -38,8 +40,14 @@ def announced_actions(message: str) -> list[str]:
 def assigned_actions(text: str) -> list[str]:
     """Return the entries of a text if there are several, each with its own owner."""
     entries = _entries(text)
-    has_owners = all(re.match(_ASSIGNMENT, entry) for entry in entries)
-    return entries if entries[1:] and has_owners else []
+    return entries if entries[1:] and all(map(_is_new_action, entries)) else []
+
+
+def _is_new_action(entry: str) -> bool:
+    # A longer one needs a form, and a command can open only one.
+    if entry[MAX_TITLE:] or REFERENCE.search(entry):
+        return False
+    return bool(re.match(_ASSIGNMENT, entry))
 
 
 def _entries(text: str) -> list[str]:

@@ -48,6 +48,8 @@ def test_line_with_two_owners_has_two_actions(separator):
         "Anna to send the logos, Word files included",
         "Anna to invite Smith &amp; Jones to join us",
         f"{ROOM}\nIt needs a projector",
+        "Anna will be away, Piet should take over A-1",
+        f"{ROOM}; {FLYER}" + " and the poster" * 20,
     ],
 )
 def test_one_action_is_not_split(text):

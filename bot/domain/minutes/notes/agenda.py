@@ -35,7 +35,8 @@ def with_agenda_items(lines: Sequence[NotesLine]) -> Iterator[NotesLine]:
     sections = [section_of(line.text) for line in lines]
     counts = Counter(sections)
     not_topics = {line for section, line in with_sections(lines) if section in _LISTS}
-    not_topics.update(_clauses(lines), filter(_names_meeting, lines[:1]))
+    not_topics.update(_clauses(lines))
+    not_topics.update(first for first in lines[:1] if _names_meeting(first))
     item = ""
     item_rank = _PLAIN
     summary_rank = None

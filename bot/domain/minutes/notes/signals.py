@@ -29,7 +29,7 @@ NO_WORK = any_of(rf"""am, is, are, was, were, be, ha(?:s|ve|d), do(?:es)? not, \
     asks? (?:if|whether|who|what|why|how|when|where),
     (?:open|close|begin|start|end|finish)s? (?:with|at|the meeting|the call)""")
 OFF_THE_LIST = (
-    r"(?:(?:we|can be|can|is|was) )*(?<!not )(?<!t )(?<!not be )"
+    r"(?:(?:we|can be|can|is|was) ){0,2}(?<!not )(?<!t )(?<!not be )"
     r"(?:(?:take|remove|strike) (?:it|this)|taken|removed|struck)"
     r" (?:off|from) the (?:action )?list"
 )

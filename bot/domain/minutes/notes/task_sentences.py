@@ -45,7 +45,7 @@ _AFTER_ASSET = re.compile(
     r"(?= will (?:ask|\w+ (?:it|them|him|her))\b)"
 )
 _EXPERIENCE = re.compile(
-    r" ha(?:s|ve) (?:done [\w ]+ before|experience[\w ]*),? and(?= will )"
+    r" ha(?:s|ve) (?:done [\w ]{1,40} before|experience[\w ]{0,40}),? and(?= will )"
 )
 _AFTER_OFFER = re.compile(
     r"( (?:offered|volunteered) to [^,;.]{1,120}?)(?:,|,? and) (?=[A-ZÀ-Þ]\w* will )"
