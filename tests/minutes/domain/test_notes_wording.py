@@ -520,3 +520,15 @@ def test_irregular_past_tense_suggests_no_decision(text):
 @pytest.mark.parametrize("label", ["Present", "Attending", "Attendees"])
 def test_everyone_may_be_listed_under_any_usual_label(label):
     assert find_all_present(f"{label}: all\n\nWe talked.") == []
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "We stuck with the old title",
+        "We thought it best to meet online",
+        "We spent an hour on the venue and Ghent won",
+    ],
+)
+def test_choice_in_an_irregular_past_tense_is_suggested(text):
+    assert [decision.text for decision in parse(f"{HEAD}{text}.").decisions] == [text]

@@ -45,11 +45,13 @@ _TASK = re.compile(
 _CONTINUOUS = (
     r"^(?!(?:hav|hop|try|leav|wait|work|look|miss|see|think|keep)ing)\w{3,}ing"
 )
-# Unlike those of ``signals.PAST``, these verbs report no result.
-_OTHER_PAST = any_of("""forgot, heard, thought, understood, spent, felt, learnt, knew,
-    meant, sat, stood, became, grew, fell, caught, struck, stuck, dealt""")
+# Unlike those of ``signals.PAST``, these verbs report no result. A clause after
+# theirs may still have a decision.
+_OTHER_PAST = any_of(r"""forgot, heard, understood, spent, learnt, knew, meant, sat,
+    stood, became, grew, fell, caught, dealt,
+    (?:thought|felt)(?!.* (?:should|best|better|fair|wiser?)\b)""")
 _NO_VERB = any_of(rf"""{"|".join(sorted(vocabulary.FILLERS))}, {signals.PAST},
-    {_OTHER_PAST},
+    {_OTHER_PAST}(?!.*(?:[,:;]| and | so | but )),
     (?!bring)\w+ing, \w+[^p]ly, {vocabulary.RESERVATION}, {vocabulary.HEDGE}, not, no,
     never, already, time, as, too, ourselves, should, must, t?here""")
 _NO_UNDERTAKING = (
