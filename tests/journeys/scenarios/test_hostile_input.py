@@ -130,6 +130,21 @@ def fill_disk(connection, _):
                 connection.execute("INSERT INTO filler VALUES (zeroblob(?))", (size,))
 
 
+@pytest.fixture
+def replace_pool():
+    """Give an engine new connections, and close its old ones after the bot has stopped.
+
+    A handler may still be using one, which it returns to the old pool.
+    """
+    with contextlib.ExitStack() as stack:
+
+        def replace(engine):
+            stack.callback(engine.pool.dispose)
+            engine.dispose()
+
+        yield replace
+
+
 @pytest.mark.parametrize(
     ("spoil", "sentence"),
     [
@@ -138,20 +153,20 @@ def fill_disk(connection, _):
     ],
 )
 def test_database_write_error_keeps_form_open(
-    slack, convenor, settings, spoil, sentence
+    replace_pool, slack, convenor, settings, *, spoil, sentence
 ):
     member = slack.person("UMEMBER")
     long_text = "€" * 1500  # larger than a database page
     open_form(slack, member, channel=CHANNEL)
     member.fill(STEP_1 | {"description": long_text})
     engine = convenor.deps.db._engine
-    engine.dispose()
+    replace_pool(engine)
     sa.event.listen(engine, "connect", spoil)
     try:
         outcome = member.submit()
     finally:
         sa.event.remove(engine, "connect", spoil)
-        engine.dispose()
+        replace_pool(engine)
         drop_filler(settings)
 
     (message,) = outcome.errors.values()
