@@ -5,7 +5,6 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from bot.intents import slots
-from bot.intents.action_lists import announced_actions
 from bot.intents.catalogue import Catalogue
 from bot.intents.context import Context
 from bot.intents.long_requests import INSTRUCTION, fits_request, without_letter_form
@@ -73,8 +72,6 @@ class _Part(NamedTuple):
 
 def split_requests(text: str, catalogue: Catalogue, context: Context) -> list[str]:
     """Return each request in a message; a reason or a detail stays with its request."""
-    if actions := announced_actions(text):
-        return [f"New action: {action}" for action in actions]
     if not fits_request(text):
         return [text]
     message = _ANNOUNCEMENT.sub("", without_letter_form(text))

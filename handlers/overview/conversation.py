@@ -98,7 +98,9 @@ def answer_sentence(command: str, request: Request, text: str) -> None:
     is_typo = is_one_word and request.listeners.help.nearest(command, first)
     # A button may replay a line that the user has confirmed as a task.
     is_confirmed = command == "/action" and "is_replayed" in request.args.body
-    if command == "/action" and not is_confirmed and _propose_each(request):
+    may_be_list = command == "/action" and not is_confirmed
+    if may_be_list and (tasks := assigned_actions(request.raw_arguments)):
+        _propose_each(request, tasks)
         return
     found = Recognition(catalogue.UNCLEAR)
     if not (is_typo or is_confirmed or subjects.is_new_record(command, text)):
@@ -123,14 +125,11 @@ def answer_sentence(command: str, request: Request, text: str) -> None:
         request.reply(request.listeners.help.unknown(command, first, *useful))
 
 
-def _propose_each(request: Request) -> bool:
-    """Preview each action of a line that has several; return whether it has."""
-    tasks = assigned_actions(request.raw_arguments)
+def _propose_each(request: Request, tasks: list[str]) -> None:
+    """Preview each task as a new action, whatever else its words might ask for."""
     for task in tasks:
-        request.run_guarded(
-            partial(_run, request, Invocation("/action", f"add {task}"))
-        )
-    return bool(tasks)
+        add = Invocation("/action", f"add {task}")
+        request.run_guarded(partial(_run, request, add))
 
 
 def _named_action(text: str, invocation: Invocation) -> str:
@@ -271,6 +270,9 @@ def _answer_in(request: Request, sig_id: int, text: str) -> None:
     request = replace(request, known_caller=caller)
     if text in _SUBJECTS:
         _show_subject(request, text)
+        return
+    if tasks := announced_actions(text):
+        _propose_each(request, tasks)
         return
     for words, recognition in _recognise(request, text):
         # Guarded, so that one refusal doesn't stop the other requests.

@@ -21,13 +21,13 @@ _DONE = "done|did|fulfilled|sorted"
 _COMPLETED = "completed?|finished|finali[sz]ed|wrapped up"
 FINISHED = f"(?:done|{_COMPLETED})"
 _RECEIVED = any_of(rf"""rec(?:ei|ie)ved, arrived, c[ao]me in, delivered, handed in,
-    {_IS}in(?! (?!now|and)\w)""")
+    {_IS}in(?! (?!now|and)\w), {_IS}there""")
 _PUBLISHED = any_of(f"published, live, online, uploaded, posted, {_IS}up(?! to| for)")
 _SENT = any_of(rf"""sent, circulated, distributed, shared, submitted, e?mailed,
     (?:went|gone) (?:out|round|around|off|in), {_IS}out(?! of| for)""")
 _WE_HAVE = "(?:(?<=we )|(?<=we now ))have(?= an? )"
 _COLLECTS = "get collect gather obtain request"
-_PRODUCED = f"{_COMPLETED}|ready|written|{_IS}there|{_PUBLISHED}|{_SENT}|{_RECEIVED}"
+_PRODUCED = f"{_COMPLETED}|ready|written|{_PUBLISHED}|{_SENT}|{_RECEIVED}"
 # By a task's verb, what else shows that it is done. A finished text is not yet sent.
 _RESULTS = {
     "write draft prepare make create set build design compile produce draw put": (

@@ -162,3 +162,13 @@ def test_each_listed_action_is_previewed_and_saved(slack, convenor, people, is_c
     slack.wait_until(lambda: action_rows(convenor)[1:])
     saved = {(row.title, row.due_on.day) for row in action_rows(convenor)}
     assert saved == {("book the room", 3), ("print the flyer", 5)}
+
+
+def test_listed_action_is_not_taken_for_another_request(slack, people):
+    member = people[0]
+    channel = slack.workspace.direct_channel(member.id).id
+
+    member.say(channel, "New actions:\n- ask the mayor about the agenda")
+
+    (message,) = slack.wait_until(lambda: messages_with(member, channel, PROMPT))
+    assert "ask the mayor about the agenda" in message.text

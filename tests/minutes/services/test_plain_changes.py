@@ -495,6 +495,7 @@ def test_volunteer_for_unfinished_work_takes_over_its_action(group):
     ("task", "report", "status"),
     [
         ("Draft an outline", "The outline is there.", "done"),
+        ("Provide a flyer for the webinar", "The flyer is there.", "done"),
         ("Draft an outline", "The outline is not there yet.", "open"),
         ("Ask CEBR for a budget", "CEBR said yes to the budget.", "done"),
         ("Ask CEBR for a budget", "CEBR said no decision on the budget yet.", "open"),

@@ -20,6 +20,12 @@ def test_announced_list_has_an_entry_for_each_action(message):
     assert announced_actions(message) == [ROOM, FLYER]
 
 
+def test_announced_list_may_be_separated_by_commas():
+    tasks = ["Clara to write the foreword", "Piet to send the logo by Friday"]
+
+    assert announced_actions(f"New actions: {', '.join(tasks)}") == tasks
+
+
 @pytest.mark.parametrize(
     "message",
     [

@@ -112,11 +112,6 @@ def commands(text):
             "/meeting next M-2",
             "/action mine",
         ),
-        (
-            "New actions: Clara to write the foreword, Piet to send the logo by Friday",
-            "/action Clara to write the foreword",
-            "/action Piet to send the logo by Friday",
-        ),
     ],
 )
 def test_each_request_is_read_on_its_own(text, first, second):

@@ -154,8 +154,9 @@ class ActionReader:
         # Tasks that share a verb also share a final deadline.
         if actions and (both or text != written):
             due = self.read(last).due
-            shared = -1 if both else 0
-            actions[shared:] = [replace(a, due=a.due or due) for a in actions[shared:]]
+            start_at = len(actions) - 1 if both else 0  # "both" means the last two
+            for index, action in enumerate(actions[start_at:], start=start_at):
+                actions[index] = replace(action, due=action.due or due)
         return actions + self._read_steps(last, () if start else owners)
 
     def read_report(self, text: str) -> ProposedAction | None:

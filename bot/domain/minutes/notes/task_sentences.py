@@ -35,7 +35,7 @@ _OFFER = re.compile(
     r"(?:,?(?P<deadline> (?:by|before|until) [\w ./]+?))?\.?"
 )
 _OWN_DEADLINE = re.compile(r" (?:by|before|until) \d.*")
-# Whoever does this takes over an earlier task, which is no new one.
+# These verbs continue an existing task, so they don't create a new one.
 _CONTINUES = frozenset({"finish", "complete", "finalise", "finalize"})
 _BEFORE_OFFER = re.compile(r"(?:[,;]|,? and|,? so| [-\u2013→]| [-=]>) (?=[A-ZÀ-Þ])")
 # "Jo knows a speaker and will invite him", and "Jo offered to write it, Al will…".
