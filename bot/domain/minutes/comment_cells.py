@@ -65,7 +65,9 @@ def with_hints(
 
 def _possible_owners(item: NotesItem) -> list[str]:
     """Return a comment's capitalised words, those before "takes over" first."""
-    before, *after = re.split(rf"(?i)\b(?={HANDOVER}\b)", item.comment, maxsplit=1)
+    verb = re.escape(item.outcome.text.partition(" ")[0])
+    takes_it = rf"{HANDOVER}|(?:will {verb}|{verb}s) (?:it|them)"
+    before, *after = re.split(rf"(?i)\b(?=(?:{takes_it})\b)", item.comment, maxsplit=1)
     if not (after or item.entry):  # prose names people for many other reasons
         return []
     words = [*reversed(_WORD.findall(before)), *_WORD.findall("".join(after))]

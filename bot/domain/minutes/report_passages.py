@@ -38,7 +38,7 @@ _PRONOUN = "it|him|her|myself"
 _OBJECT = re.compile(r"\w+ (?:the|an?|her|his|our) (?!rest|other|remain|last|miss)(.+)")
 _NEXT_SUBJECT = re.compile(
     r"(?<=,) (?=(?:the )?(?!it |they |this |which |that |but |and )[a-z][\w-]+"
-    r" (?:is|are|was|were|slips?) |no news )|"
+    r" (?:is|are|was|were|went|came|slips?) |no news )|"
     r"(?<=,) (?=and the |(?:and|but|while) [A-ZÀ-Þ]\w)"
     r"| (?=and the \w+(?: \w+){0,3} (?:is|are|ha(?:s|ve)) )"
     r"| (?=(?:and|so) (?:we|the group|the team) (?:agreed|decided|approved|chose) )"

@@ -28,6 +28,7 @@ _APPROVED = "approved|adopted|accepted|confirmed|agreed|ok"
 _WHICH_MINUTES = re.compile(rf"(?i)\b(?:M-\d+|{'|'.join(month_abbr[1:])})")
 # With one of these, a sentence may add a reservation to the one before it.
 _QUALIFIES = "it|them|this|rest|but|however|only|except"
+_NEW_NEED = "^we (?:still |also |now )?need an?"
 # With less than this, a sentence may well be about something else.
 _CONVINCING = 3
 _UNDER_WAY = "still working on (?:it|this)|in progress|not (?:yet )?started"
@@ -181,7 +182,7 @@ def _before_next_task(passage: Passage, action: NotesItem) -> Passage:
 
 
 def _without_next_topic(passage: Passage, action: NotesItem) -> list[Sentence]:
-    """End the report of a finished action where it turns to another member's work."""
+    """End the report of a finished action where it turns to other work."""
     first, *rest = passage
     task = action.outcome.text
     if not rest or progress_of(first.text, task, is_listed=False) is not Progress.DONE:
@@ -191,6 +192,7 @@ def _without_next_topic(passage: Passage, action: NotesItem) -> list[Sentence]:
 
     def is_related(later: Sentence) -> bool:
         has_link = later.words & stems(task) or mentions(_QUALIFIES, later.text)
-        return later.people <= involved or bool(has_link)
+        is_new_need = mentions(_NEW_NEED, later.text)
+        return bool(has_link) or (later.people <= involved and not is_new_need)
 
     return [first, *takewhile(is_related, rest)]

@@ -32,7 +32,7 @@ _TERSE_STATUS = re.compile(
 _NEXT_SUBJECT = re.compile(r"(?:,? and|[,;]) (?![^()]*\))")
 _SHARED_STATUS = re.compile(
     rf"(?i)(?:[\w ]{{1,30}}: )?(?P<subjects>[^:]{{1,200}}?) (?:are )?(?:both |all )?"
-    rf"(?P<status>{_CLOSED})"
+    rf"(?P<status>{_CLOSED}|(?<=are )in)"
     r"(?:[,.;] the rest (?:is|are) (?:still )?(?:open|ongoing))?\.?"
 )
 _REVIEW_LABEL = re.compile(
@@ -218,6 +218,8 @@ def _shared_status(line: str, titles: Sequence[str]) -> list[str]:
     subjects = _subjects(match["subjects"], titles) if match else []
     if match is None or not subjects[1:]:
         return []
+    if match["status"] == "in":
+        return [f"{each} is in" for each in subjects]
     return [_with_status(each, match["status"]) for each in subjects]
 
 

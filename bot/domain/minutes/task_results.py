@@ -5,6 +5,7 @@ from calendar import month_abbr
 from collections.abc import Iterator, Sequence
 
 from bot.domain.minutes.notes import signals, vocabulary
+from bot.domain.minutes.notes.people import is_usual_topic, starts_with_verb
 from bot.domain.minutes.notes.phrases import any_of, set_of
 from bot.domain.minutes.notes.vocabulary import mentions
 from bot.domain.minutes.task_words import (
@@ -39,7 +40,8 @@ _RESULTS = {
     "send circulate distribute share submit forward email provide deliver": (
         f"{_SENT}|{_RECEIVED}|launched"
     ),
-    "publish upload post launch": f"{_PUBLISHED}|launched|{_IS}out",
+    "publish upload post": f"{_PUBLISHED}|launched|{_IS}out",
+    "launch": f"{_PUBLISHED}|{_SENT}",
     "open": f"{_COMPLETED}|{_PUBLISHED}|{_IS}open",
     _COLLECTS: f"{_COMPLETED}|got|collected|{_RECEIVED}",
     "book reserve secure fix schedule arrange confirm find": (
@@ -114,6 +116,8 @@ _TOPIC = re.compile(r" (?:for|of|about|on) (?!the (?:web)?site|the drive)(.+)")
 
 def results_of(task: str) -> str:
     """Return a pattern for the words that say that a task is finished."""
+    if not starts_with_verb(task) and is_usual_topic(task):  # "Press release"
+        return f"{_DONE}|{_COMPLETED}|{_PUBLISHED}|{_SENT}"
     verb = _verb_of(task)
     others = (words for verbs, words in _RESULTS.items() if verb in set_of(verbs))
     return f"{_DONE}|{_past_of(task)}|{next(others, _COMPLETED)}"

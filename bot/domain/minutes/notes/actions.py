@@ -61,6 +61,8 @@ _BY_NEXT_MEETING = re.compile(
     r"(?=[).]*$|\. \([^()]+\)$)"
 )
 _DEPENDENT = f"{vocabulary.REFERS_BACK}|{signals.CHANGE}|{vocabulary.HEDGE}|latest"
+# In "Piet checks it and Zora signs it", neither task depends on the other's words.
+_STEP_ON_IT = re.compile(r"\w+ (?:it|them)\b")
 _OPENS_REMARK = vocabulary.NOT_NAMES - vocabulary.ARTICLES
 # Before anything but "we", these letters may be someone's initials.
 _POSTSCRIPT = re.compile(r"^(?:PS|P\.S\.|NB):? (?=[Ww]e )")
@@ -207,6 +209,8 @@ class ActionReader:
         has_modal = bool(pattern(rf" {vocabulary.WILL} $").search(head))
         is_known = all(map(self.people.is_known, owners))
         if is_known and _has_own_subject(text, task, owners):
+            return True
+        if is_known and _STEP_ON_IT.fullmatch(first.text) and _STEP_ON_IT.match(task):
             return True
         if not is_weak:
             return starts_with_verb(task) or (has_modal and is_known)

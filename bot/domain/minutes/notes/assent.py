@@ -8,13 +8,14 @@ _EVERYONE = any_of("""every(?:one|body)(?: else)?, we(?: all)?, they all,
     all(?: clusters| members| of us| present)?, the (?:group|team|others|members)""")
 _THAT = any_of("that, this, it, (?:the|this|that|her|his) (?:idea|proposal|suggestion)")
 _IS = "(?:is|are|was|were)"
+UNOPPOSED = "(?:no objections?|no(?:body| one) objected)"
 _CONSENT = any_of(rf"""{_EVERYONE} (?:{_IS} )?(?:all )?(?:ok(?:ay)?|fine|happy)
     (?:(?:with|about) {_THAT}|for this), {_EVERYONE} (?:{_IS} )?(?:ok(?:ay)?|fine),
     {_EVERYONE} {_IS} in favou?r,
     {_EVERYONE} (?:agree[sd]?|said yes)(?: (?:with|on|to) {_THAT})?,
     {_EVERYONE} (?:accept|approv|support)e?[sd]? {_THAT},
-    no(?:body| one) (?:objected|was against(?: {_THAT})?),
-    (?:there {_IS} )?no objections?(?: {_IS} raised)?,
+    no(?:body| one) was against(?: {_THAT})?,
+    (?:there {_IS} )?{UNOPPOSED}(?: {_IS} raised)?,
     (?:ok(?:ay)?|fine) (?:for|by|with) {_EVERYONE},
     (?:so |{_THAT} {_IS} )?(?:agreed|accepted|approved|decided)(?: by {_EVERYONE})?,
     {_EVERYONE} (?:agreed|decided) to do (?:so|{_THAT}),

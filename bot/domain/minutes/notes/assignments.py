@@ -32,7 +32,7 @@ _OWNER_AND_DATE = re.compile(
     r"(?:\d|end of )[^,]{1,20}$"
 )
 _ONLY_DEADLINE = re.compile(
-    r"(?:(?:Deadline|Due(?: date| by)?)(?: is|:)?|By"
+    r"(?:(?:Deadline|Due(?: date| by)?)(?: for (?:all|both|everyone))?(?: is|:)?|By"
     r"|(?:(?:First d|D)rafts?|Texts?|All|Both) by) (.+?)\.?"
 )
 _DATE_IN_BRACKETS = re.compile(r"\(\d[^()]{1,20}\)\W*$")

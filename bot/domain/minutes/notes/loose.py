@@ -3,7 +3,7 @@
 import re
 
 from bot.domain.group.owners import means_everyone
-from bot.domain.minutes.notes import signals, vocabulary
+from bot.domain.minutes.notes import assent, signals, vocabulary
 from bot.domain.minutes.notes.people import NameRecogniser, starts_with_verb
 from bot.domain.minutes.notes.phrases import any_of
 from bot.domain.minutes.notes.prose import is_undecided
@@ -59,36 +59,46 @@ _NO_UNDERTAKING = (
     r"|keep (?:at|\w+ing))"
 )
 _IS_STATEMENT = f"is|are|was|were|ha(?:s|ve|d)|{signals.PAST}"
-# The sentence says who carries on with something, which is no new task.
+_STEP = any_of("""analy[sz]e, book, check, circulate, forward, order, post, print,
+    proofread, publish, review, revise, send, share, shorten, sign, submit,
+    summari[sz]e, translate, update, upload""")
+# With any other verb, it is an opinion or says who carries on, and is no new task.
 _REFERS_BACK = (
-    r"^(?!(?:send|submit|forward) (?:it|them) to )"
+    rf"^(?!{_STEP} (?:it|them))"
     r"\w+ (?:on |with )?(?:it|this|that|them|so|you)(?! week| month)"
 )
 # Without a deadline, "He coordinates the network" describes a speaker.
-_DATED = re.compile(r"\b(?:by|before|until) (?:\d|(?:the )?end )|for the \w+ meeting")
-_THIRD_PERSON = re.compile(r"(?<=[^aeiou])ies$|(?:(?<=[cs]h)|(?<=ss)|(?<=[ox]))es$|s$")
-_WE = re.compile(
-    rf"(?:^|(?:[:,;]| so| and|^And|^So|debate|discussion) )[Ww]e {_ADVERBS}(?=(.+))"
+_DATED = re.compile(
+    r"\b(?:by|before|until) (?:\d|(?:the )?end )|(?:by|for) the \w+ meeting"
+    r"|\b(?:this|next) week"
 )
-_DECIDES = any_of(r"""we(?:.re| are) (?:not )?going (?:to|with|for|ahead),
+_THIRD_PERSON = re.compile(r"(?<=[^aeiou])ies$|(?:(?<=[cs]h)|(?<=ss)|(?<=[ox]))es$|s$")
+_FROM_THEN = r"(?:(?:Next|This) (?:year|time)|From \w+|In (?:the )?future)"
+_WE = re.compile(
+    rf"(?:^|(?:[:,;]| so| and|^And|^So|debate|discussion|^{_FROM_THEN}) )"
+    rf"[Ww]e {_ADVERBS}(?=(.+))"
+)
+_ARRANGEMENT = r"the \w+(?: \w+)?|it|fee|price|title|participation|membership|meetings"
+_OFFICE = "(?:the |our )?(?:vice|chair|editor|secretary)"
+_DECIDES = any_of(rf"""we(?:.re| are) (?:not )?going (?:to|with|for|ahead),
     we(?: will|.ll| won.t)(?! see| hear| know), ^(?:going|went) (?:with|for),
     from now on, unanimous(?:ly)?, out of scope, (?:the|a|our) (?:\w+ )?decision,
-    we (?:\w+ ){0,5}(?:agree|decide|chosen?|opted|voted|established|concluded),
-    we (?:\w+ ){0,2}(?:picked|validated|fixed|went (?:for|with)), ^conclusion(?=:),
+    we (?:\w+ ){{0,5}}(?:agree|decide|chosen?|opted|voted|established|concluded),
+    we (?:\w+ ){{0,2}}(?:picked|validated|fixed|went (?:for|with)), ^conclusion(?=:),
     landed [io]n, settled(?! up), ^agreed, group (?:approves|decides|agrees),
     it is (?:agreed|approved|accepted|validated), approved that,
     (?:every(?:one|body)|all) agrees? (?:that|to),
-    ^(?!\w+ (?:presented|showed) ).*\b(?:every(?:one|body)|all)
-    (?:\w+ )?(?:ok|fine|happy) with (?:that|this|it),
+    ^(?!\w+ (?:presented|showed) ).*(?:[,] {assent.UNOPPOSED}|\b(?:every(?:one|body)|all)
+    (?:\w+ )?(?:ok|fine|happy) with (?:that|this|it)), so we (?:start|begin) with,
     (?:this|that) (?:is|was) (?:\w+ )?(?:agreed|decided), also agreed,
     (?<=[,] )agreed(?=\W*$),
     (?:idea|proposal) .* (?:is|was) (?:rejected|turned down),
-    no objections? to, no(?:body| one) objected to, there was agreement (?:that|to),
+    {assent.UNOPPOSED} to, there was agreement (?:that|to),
     (?:we|group) (?:endorsed|supported(?= \w+ing)), ^green light for,
-    (?:was|is) (?:elected|appointed)(?: as)?(?: the| our)?
-    (?:vice|chair|editor|secretary),
+    (?:(?:was|is) (?:elected|appointed)|stays|remains|continues)(?: as)? {_OFFICE},
     (?:is|are) fixed, fixed(?=:| at), set at,
-    ^(?:the \w+(?: \w+)?|it|fee|price|title) will (?:be|have|take place)""")
+    (?:^|^from \w+,? |so )(?:{_ARRANGEMENT}) will(?: not| only)?
+    (?:be|have|start|take place)""")
 
 
 def find_task(sentence: str, people: NameRecogniser) -> str:
@@ -103,7 +113,8 @@ def find_task(sentence: str, people: NameRecogniser) -> str:
     for match in _TASK.finditer(_QUESTION.sub(r"\1 will ", sentence)):
         name = match["owner"].title() if match["owner"].islower() else match["owner"]
         is_author = name in {"I", "Me"}
-        task = _task_in(match, is_plural=is_author or " and " in name)
+        is_plural = is_author or name == "They" or " and " in name
+        task = _task_in(match, is_plural=is_plural)
         if not task or mentions(_REFERS_BACK, task):
             continue
         owner = people.author if is_author else name
@@ -119,9 +130,10 @@ def find_task(sentence: str, people: NameRecogniser) -> str:
 def _has_unnamed_owner(match: re.Match[str], task: str) -> bool:
     """Whether a task is like "She will call" or "P: call"."""
     owner = match["owner"].lower()
-    if owner in {"he", "she"} and starts_with_verb(task) and _DATED.search(task):
+    is_pronoun = owner in {"he", "she"} or (owner == "they" and not match.start())
+    if is_pronoun and starts_with_verb(task) and _DATED.search(task):
         return True
-    if owner in {"he", "she", "somebody", "someone"}:
+    if is_pronoun or owner in {"somebody", "someone"}:
         return bool(match["future"])
     return _is_initial(match)
 

@@ -2,7 +2,13 @@
 
 import re
 
-from bot.domain.minutes.notes.people import NameRecogniser, starts_with_verb
+from bot.domain.minutes.notes import signals
+from bot.domain.minutes.notes.people import (
+    NameRecogniser,
+    is_usual_topic,
+    starts_with_verb,
+)
+from bot.domain.minutes.notes.reported_tasks import base_form
 from bot.domain.minutes.notes.vocabulary import mentions
 
 _OBJECT = (
@@ -14,9 +20,9 @@ _FIRST_TASK = re.compile(
 )
 _NEXT_OWNER = re.compile(
     rf"(?P<joint>,? and|[,;]) (?P<owner>[A-ZÀ-Þ]\w+(?: [A-ZÀ-Þ]\w+)?) "
-    # In the middle of such a list, a word without an article is an object too.
-    rf"(?:{_OBJECT}|(?=[a-z]+(?:,| and) [A-ZÀ-Þ]\w+ {_OBJECT}))"
+    rf"(?:{_OBJECT}|(?=(?P<word>[a-z]+)(?:,| and | by |\.?$)))"
 )
+_NO_OBJECT = rf"{signals.NO_WORK}|{signals.PAST}|too|also|not|instead|later|\w+ly"
 # After these, "and Piet the budget" may name a second recipient.
 _TAKES_RECIPIENT = "send|give|show|tell|e?mail|offer|ask"
 
@@ -29,11 +35,19 @@ def with_omitted_verbs(text: str, people: NameRecogniser) -> str:
     verb = first["verb"] or first["present"]
     if not starts_with_verb(verb):
         return text
+    rest = text[first.end() :]
+    # Only in a longer list is a word without an article taken for an object.
+    is_list = len(_NEXT_OWNER.findall(rest)) > 1
 
     def completed(match: re.Match[str]) -> str:
         is_recipient = match["joint"] == " and" and mentions(_TAKES_RECIPIENT, verb)
-        if is_recipient or not people.are_members(match["owner"]):
+        has_object = not match["word"] or (is_list and _is_noun(match["word"]))
+        if is_recipient or not (has_object and people.are_members(match["owner"])):
             return match[0]
         return f"; {match['owner']} will {verb} "
 
-    return text[: first.end()] + _NEXT_OWNER.sub(completed, text[first.end() :])
+    return text[: first.end()] + _NEXT_OWNER.sub(completed, rest)
+
+
+def _is_noun(word: str) -> bool:
+    return is_usual_topic(word) or not (base_form(word) or mentions(_NO_OBJECT, word))

@@ -12,6 +12,7 @@ from bot.domain.minutes.notes import assent, motions, signals, vocabulary, vote_
 from bot.domain.minutes.notes.people import (
     SHORT_LABEL,
     NameRecogniser,
+    is_usual_topic,
     starts_with_verb,
 )
 from bot.domain.minutes.notes.vocabulary import pattern
@@ -56,7 +57,7 @@ _IMPERSONAL = (
     r"(?: \S+){0,6}"
     r" (?:was|were) (?:\w+ and )?(?:approved|adopted|authorised)(?! by| at| in| last)"
     rf"|(?:suggested|proposed) .{{1,200}}? and {vocabulary.GROUP} agreed(?=\.?$| to)"
-    r"|(?:^|so )we(?:'ll| will)? go (?:for|with)"
+    r"|(?:^|so |(?<=: ))we(?:'ll| will)? go (?:for|with)"
     r"|(?:^|(?:^|so |, )we(?:'re| are) )going with(?!.* to )"
     r"|^from now on(?=,? (?:we|all|the|meetings)\b)"
     r"|^(?:white paper|paper|budget|work plan) approved(?= for publication|\.?$)"
@@ -142,7 +143,7 @@ _AFTER_NOUN = "|".join(
     sorted(vocabulary.FILLERS | vocabulary.NOT_NAMES - vocabulary.VERBS)
 )
 _NOUN_PHRASE = re.compile(
-    r"(?i)\b(?:(?:the|an?|our) |(?=(?!it|that|let)\w+'s \w))"
+    r"(?i)\b(?:(?:the|an?|our|(?<=have )\d+) |(?=(?!it|that|let)\w+'s \w))"
     rf"((?:\w+'s )?\w\w+(?: (?!\w+n't|(?:{_AFTER_NOUN}|{signals.PAST}|was|were"
     r"|ha[sd]|have|last|yesterday|today|still|looks|\w+ly)\b)\w+){0,2})"
 )
@@ -290,8 +291,10 @@ def find_assignment(sentence: str, people: NameRecogniser) -> tuple[str, str] | 
 
 def short_label(text: str, people: NameRecogniser) -> str:
     """Return the "Flyer" of "Flyer: half done", unless it is someone's name."""
-    label = SHORT_LABEL.match(text)
-    return label[1] if label and not people.is_person(label[1]) else ""
+    if label := SHORT_LABEL.match(text):
+        return "" if people.is_person(label[1]) else label[1]
+    topic, dash, _ = text.partition(" - ")  # notes in lower case
+    return topic if dash and " " not in topic and is_usual_topic(topic) else ""
 
 
 def only_noun(sentence: str, people: NameRecogniser) -> str:

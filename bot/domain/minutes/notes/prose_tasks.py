@@ -47,7 +47,9 @@ _NO_TOPIC = (
     f"{vocabulary.ACTION}|{vocabulary.DECISION}|notes?|update|status|next|aob|other"
     "|topic|follow.up|all|everyone"
 )
-_SUBJECT = re.compile(r"[A-ZÀ-Þ]\w+(?: [A-ZÀ-Þ]\w+)?(?=[ :])")
+_SUBJECT = re.compile(r"[A-ZÀ-Þ]\w+(?: (?:and )?[A-ZÀ-Þ]\w+)?(?=[ :])")
+# After "Anna and Piet met the ministry", "they" is as likely to be the ministry.
+_OTHER_PARTY = r"(?:ask|invit|contact|visit|call|remind)\w*|mee?t|with|to the"
 _MONTH_OR_PLACE = re.compile(r"(?:(?<=\d )|(?<= in ))[A-Z]\w+")
 _SAME_DATE = re.compile(r",? (?:by |with )?(?:the )?same (?:date|deadline)(?=\W*$)")
 _ARROW = re.compile(r"\w+ (?:[-=]>|→) ")
@@ -108,6 +110,9 @@ class ProseTaskCollector:
             ):
                 continue
             is_request = loose.is_request(sentence[:MAX_ITEM_LENGTH])
+            owners = _antecedent(sentence, before, people)
+            if sentence.startswith("They ") and not owners:
+                continue
             if (is_statement or is_request) and len(self._guessed) < MAX_GUESSES:
                 is_commitment = self._states_commitment(sentence)
                 # Notes may open like "Port logistics SIG", in which "Port" is no owner.
@@ -116,13 +121,9 @@ class ProseTaskCollector:
                 firm, guessed = self._read_loose(
                     task, planned, line, topic, is_commitment=is_commitment
                 )
-                owners = _antecedent(sentence, before, people)
                 label = _label_of(sentence, people)
                 self._assigned += [_with_label(each, label) for each in firm]
-                self._guessed += [
-                    replace(each, selected=False, owners=each.owners or owners)
-                    for each in guessed
-                ]
+                self._guessed += [_as_guess(each, owners, topic) for each in guessed]
 
     def add_from_decision(self, text: str, line: NotesLine) -> None:
         """Add the task of a decision like "No fee. Anna to update the website"."""
@@ -206,7 +207,8 @@ class ProseTaskCollector:
         is_dated = has_owner_and_deadline(sentence, self._reader)
         if not (planned or is_dated or is_commitment):
             return [], []
-        actions = [with_topic(each, topic) for each in self._reader.read_all(sentence)]
+        tasks = read_tasks(sentence, self._reader)
+        actions = [with_topic(each, topic) for each in tasks]
         action = actions[0]
         is_dated |= has_arrow and self._reader.is_ahead(action)
         is_doubtful = (
@@ -248,15 +250,28 @@ def _subject_of(sentence: str, before: str, people: NameRecogniser) -> str:
 
 
 def _antecedent(sentence: str, before: str, people: NameRecogniser) -> tuple[str, ...]:
-    """Return who "He will…" means, if the sentence before is about only one member."""
+    """Return who "He will…" or "They will…" means, from the sentence before it."""
     if _label_of(before, people):
         before = after_topic(before)
     subject = _SUBJECT.match(before)
-    if not (subject and vocabulary.mentions("^s?he", sentence)):
+    if not (subject and people.are_members(subject[0])):
         return ()
+    owners = people.names(subject[0])
     rest = _MONTH_OR_PLACE.sub("", before[subject.end() :])
-    is_alone = not any(map(str.isupper, rest))
-    return (subject[0],) if is_alone and people.are_members(subject[0]) else ()
+    names_others = any(map(str.isupper, rest))
+    if owners[1:]:
+        names_others |= vocabulary.mentions(_OTHER_PARTY, rest)
+    is_meant = vocabulary.mentions("^they" if owners[1:] else "^s?he", sentence)
+    return owners if is_meant and not names_others else ()
+
+
+def _as_guess(
+    action: ProposedAction, owners: tuple[str, ...], topic: str
+) -> ProposedAction:
+    """Untick a task; if it has no owners, give it these and then its topic."""
+    if not action.owners:
+        action = with_topic(replace(action, owners=owners), topic)
+    return replace(action, selected=False)
 
 
 def _with_label(action: ProposedAction, label: str) -> ProposedAction:

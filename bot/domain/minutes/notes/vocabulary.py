@@ -368,6 +368,7 @@ NOT_A_TASK = _any("""(?:probably |also |unfortunately )?(?:be(?! responsible| in
     change (?:jobs?|employers?), start (?:a|his|her) new job, step down, become(?! the),
     (?:go on|return from) (?:[a-z]+ )?leave, continue (?:working|to work) on,
     leave (?:the|us|her|his), chair(?=[.]?$),
+    (?:stay|remain)(?! responsible| in (?:charge|touch|contact)),
     follow(?=[.]?$| soon| later| (?:this|next) (?:week|month)),
     im urlaub, abwesend, op vakantie, afwezig, en (?:conges?|vacances), absente?,
     de vacaciones""")
@@ -407,10 +408,10 @@ TOPICS = _set("""agenda annex application article attendance banner benchmark br
     feedback fee fees figures finance finances flyer folder foreword funding glossary
     guide hotel interviews introduction invitation invitations keynote layout leaflet
     letter linkedin location logistics logo logos mapping membership minutes newsletter
-    pager paper photos pilot planning podcast poster practices presentation press
+    pager paper photos pilot planning podcast post poster practices presentation press
     printing program programme project proofreading publication questionnaire quotes
-    recommendations recording registration registrations results roadmap room slides
-    speaker speakers sponsors summary survey template timeline title training
+    recommendations recording registration registrations release results roadmap room
+    slides speaker speakers sponsors summary survey template timeline title training
     translation translations travel venue video visit webinar webinars website
     whitepaper workshop""")
 # Capitalised words that start sentences but are not names.

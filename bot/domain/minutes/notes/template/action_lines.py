@@ -32,12 +32,12 @@ _POSSIBLE_DEADLINE = re.compile(
 # Such an object could belong to any topic.
 _GENERIC = (
     "(?:text|name|draft|version|proposal|quote|date|link|reminder|comment|idea|option"
-    "|example|paragraph)s?|copies|feedback|input"
+    "|example|paragraph|offer)s?|copies|feedback|input"
 )
 _VAGUE = re.compile(
     r"\w+(?: (?:it|them)\b.*| this(?: \w+)?|(?: \w+){1,3} of it)?"
     r"|Do (?:so|that)|Take care of (?:this|that)|Ask around"
-    r"|\w+ (?:him|her)(?: (?:to|for) .*)?"
+    r"|\w+ (?:him|her)(?: (?:to|for|the|an?|our) .*)?"
     r"|(?:Ask|Call|Contact) (?:his|her|their|our) \w+"
     rf"|\w+(?: (?:an?|the|their|some|\d+|{FEW}))?"
     rf"(?: (?:short|first|new|final|possible))? (?:{_GENERIC})"

@@ -1,0 +1,212 @@
+"""Sentences that depend on their neighbours. The wordings are model-written."""
+
+import pytest
+
+from support.meetings.monthly_minutes import after_first_minutes, table
+from support.meetings.saved_notes import NAMES
+
+pytestmark = pytest.mark.extended
+
+OPEN = (
+    "Launch the survey | Anna",
+    "Book the venue | Piet",
+    "Prepare the programme | Piet",
+    "Prepare the invitation | Anna",
+    "Press release | Piet",
+    "Write the foreword | Anna",
+    "Write the skills chapter | Piet",
+    "Update the flyer | Anna",
+)
+
+
+@pytest.fixture
+def group(database):
+    rows = (f"{n} | {each} | 5 February 2027 | Open" for n, each in enumerate(OPEN, 1))
+    return after_first_minutes(database, table(*rows))
+
+
+def offers(group, text):
+    """Describe what a preview ticks and, after a question mark, what it suggests."""
+    draft = group.preview(2, f"Present: Anna, Piet, Zora\n\n{text}").draft
+    items = (*draft.items, *draft.to_review)
+    return [
+        describe(item) if item.selected else f"? {describe(item)}"
+        for item in items
+        if item.selected or item.is_untouched
+    ]
+
+
+def describe(item):
+    values = item.outcome
+    if item.is_decision:
+        return f"Decision: {values.text}"
+    if item.is_done:
+        return f"Done: {values.text}"
+    names = [NAMES[key.rpartition(".")[2]].split()[0] for key in values.owners]
+    due = f" {values.due:%-d/%-m}" if values.due else ""
+    number = f"A-{item.numbers[0]} " if item.numbers else ""
+    return f"{number}{'+'.join(names)}: {values.text}{due}"
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        (
+            "Anna drafts the questions by 26 February. Piet translates them.",
+            ["Anna: Draft the questions 26/2", "Piet: Translate them (questions)"],
+        ),
+        (
+            "We got a quote. Piet checks it this week.",
+            ["Piet: Check it (quote) 12/2"],
+        ),
+        (
+            "We have 40 answers. Piet analyses them until 1 March.",
+            ["Piet: Analyse them (answers) 1/3"],
+        ),
+        (
+            "We chose a designer. Piet to send her the logos.",
+            ["Decision: We chose a designer", "Piet: Send her the logos (designer)"],
+        ),
+        (
+            "Anna prepared a letter. Piet checks it and Zora signs it.",
+            ["Piet: Check it (letter)", "Zora: Sign it (letter)"],
+        ),
+        ("catering - piet gets two offers", ["Piet: Get two offers (catering)"]),
+        ("We saw a demo. Piet uses it in his cluster.", []),
+        ("We saw a demo. Piet supports it.", []),
+        ("We saw a demo. Piet takes it seriously.", []),
+    ],
+)
+def test_task_whose_object_is_named_before_it(group, text, expected):
+    assert offers(group, text) == expected
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        (
+            "Anna and Piet work on the bid. They will prepare the slides by 15 March.",
+            ["? Anna+Piet: Prepare the slides 15/3"],
+        ),
+        (
+            "Anna and Piet are our speakers. They send the slides by 1 March.",
+            ["? Anna+Piet: Send the slides 1/3"],
+        ),
+        (
+            "Piet has a contact list. He shares it next week.",
+            ["? Piet: Share it (contact list) 19/2"],
+        ),
+        ("Anna and Piet met the ministry. They will publish a call in March.", []),
+        ("Anna is in touch with the hospitals. They will send data by 1 March.", []),
+        ("Piet is our guest speaker. He runs a small company.", []),
+    ],
+)
+def test_task_whose_owner_is_named_before_it(group, text, expected):
+    assert offers(group, text) == expected
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        (
+            (
+                "Anna takes the summary, Piet procurement, Zora standards. "
+                "Deadline for all is 5 March."
+            ),
+            [
+                "Anna: Take the summary 5/3",
+                "Piet: Take procurement 5/3",
+                "Zora: Take standards 5/3",
+            ],
+        ),
+        (
+            "Anna will write the summary, Piet reads, Zora agrees.",
+            ["Anna: Write the summary, Piet reads, Zora agrees"],
+        ),
+    ],
+)
+def test_list_of_owners_shares_its_verb(group, text, expected):
+    assert offers(group, text) == expected
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Anna thinks a poll is the most useful, so we start with that",
+        "Participation will be free of charge",
+        "Nobody sees a need for print, so it will only be a PDF",
+        "From March meetings will start at 9:00",
+        "The seminar will not be recorded",
+        "Licence: CC BY, no objections",
+        "Next year we focus on AI in hospitals",
+        "Anna stays chair for another year",
+    ],
+)
+def test_settled_matter_is_suggested(group, text):
+    assert offers(group, f"{text}.") == [f"? Decision: {text}"]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "We start with a round of news.",
+        "Anna will be on holiday.",
+        "We spoke to the bank, all ok.",
+        "Last year we focused on AI in hospitals.",
+        "Anna stays in Brussels for a week.",
+        "Anna presented the budget, no objections.",
+        "Participation will probably be free of charge.",
+    ],
+)
+def test_remark_is_not_suggested(group, text):
+    assert offers(group, text) == []
+
+
+def test_choice_after_a_label_is_ticked(group):
+    text = "Layout: we go with the designer from Porto"
+
+    assert offers(group, text) == [f"Decision: {text}"]
+
+
+@pytest.mark.parametrize(
+    ("text", "finished"),
+    [
+        (
+            "programme is ready, invitation went out 28 January, 22 registrations",
+            ["Prepare the programme", "Prepare the invitation"],
+        ),
+        (
+            "The survey went out on 2 Feb. We keep it open until Easter.",
+            ["Launch the survey"],
+        ),
+        (
+            "The venue in Odense is booked for 17 June. We still need a speaker.",
+            ["Book the venue"],
+        ),
+        ("The press release was published.", ["Press release"]),
+        (
+            "Chapters: foreword and skills are in.",
+            ["Write the foreword", "Write the skills chapter"],
+        ),
+        ("The venue is booked. We still need a contract for it.", []),
+        ("The programme is ready. We still need the last speaker.", []),
+        ("The press release is ready.", []),
+        ("Chapters: foreword and skills are in progress.", []),
+    ],
+)
+def test_report_beside_other_news(group, text, finished):
+    ticked = [each for each in offers(group, text) if each.startswith("Done: ")]
+
+    assert ticked == [f"Done: {title}" for title in finished]
+
+
+@pytest.mark.parametrize(
+    ("text", "owner"),
+    [
+        ("Anna had no time for the flyer. Piet updates it by 1 March.", "Piet"),
+        ("Anna had no time for the flyer. Piet will update it by 1 March.", "Piet"),
+        ("The flyer is not ready. Anna will update it by 1 March.", "Anna"),
+    ],
+)
+def test_late_action_goes_to_the_member_who_will_do_it(group, text, owner):
+    assert offers(group, text) == [f"A-8 {owner}: Update the flyer 1/3"]
