@@ -16,6 +16,7 @@ from who_may.scene import TODAY
 READ = Permission.READ_WHITEPAPER
 WRITE = Permission.WRITE_SECTION
 OUTLINE = Permission.OUTLINE_WHITEPAPER
+PERIODS = Permission.REQUEST_COMMENTS
 DRAFT = Permission.DRAFT_WHITEPAPER
 ANSWER = Permission.ANSWER_COMMENTS
 COMMENT = Permission.COMMENT_WHITEPAPER
@@ -251,12 +252,12 @@ RULES: Table = {
     ),
     "whitepaper.comments.save_position": (requires(COMMENT, arguments=position),),
     "whitepaper.comments.save_reply": (requires(ANSWER, arguments=answer_args),),
-    "whitepaper.comments.commentable_sections": (requires(OUTLINE),),
+    "whitepaper.comments.commentable_sections": (requires(PERIODS),),
     "whitepaper.comments.open_period": (
-        requires(OUTLINE, arguments=lambda *_: PERIOD_ARGS),
+        requires(PERIODS, arguments=lambda *_: PERIOD_ARGS),
     ),
     "whitepaper.comments.end_period": (
-        requires(OUTLINE, arguments=by_id("period_id", "comment_period")),
+        requires(PERIODS, arguments=by_id("period_id", "comment_period")),
     ),
     "whitepaper.editions.current_document": (requires(READ),),
     "whitepaper.credit.roles_form_data": (

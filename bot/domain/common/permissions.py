@@ -100,6 +100,7 @@ class Permission(StrEnum):
     READ_WHITEPAPER = "read drafts of the white paper", _INSIDERS
     READ_PUBLISHED = "read the published white paper", _INVITED
     OUTLINE_WHITEPAPER = "change the outline of the white paper", LEADERS
+    REQUEST_COMMENTS = "open and close comment periods for the white paper", LEADERS
     WRITE_SECTION = "write a section of the white paper", _CONTRIBUTORS
     COMMENT_WHITEPAPER = "comment on the white paper", REPRESENTATIVE_ROLES
     IMPORT_WHITEPAPER = "import an edited draft of the white paper", EDITORS

@@ -71,7 +71,7 @@ def overview(work: UserUnitOfWork) -> CommentsOverview:
     return CommentsOverview(
         sections=tuple(counts),
         periods=tuple(period for period in periods if period.is_open(work.now)),
-        may_open=work.may(Permission.OUTLINE_WHITEPAPER),
+        may_open=work.may(Permission.REQUEST_COMMENTS),
         sig_id=work.sig.id,
     )
 
@@ -337,13 +337,13 @@ def save_reply(
 # --- Comment periods ---
 
 
-@outline_query(Permission.OUTLINE_WHITEPAPER)
+@outline_query(Permission.REQUEST_COMMENTS)
 def commentable_sections(work: UserUnitOfWork) -> tuple[StoredSection, ...]:
     """Return the sections that a comment period can cover."""
     return list_sections(work)
 
 
-@command(Permission.OUTLINE_WHITEPAPER)
+@command(Permission.REQUEST_COMMENTS)
 def open_period(
     work: UserUnitOfWork, *, nonce: str, values: FormValues
 ) -> CommentPeriod:
@@ -397,7 +397,7 @@ def _announce(
     work.notify_channel(kind, period.id, key=key, due=due, until=period.closes_at)
 
 
-@command(Permission.OUTLINE_WHITEPAPER)
+@command(Permission.REQUEST_COMMENTS)
 def end_period(work: UserUnitOfWork, *, period_id: int) -> CommentPeriod:
     """End a comment period now; later comments are deferred to the next edition."""
     period = comment_rows.get_period(work.session, work.sig.id, period_id)

@@ -64,6 +64,7 @@ EXPECTED = {
     Permission.READ_WHITEPAPER: NON_GUESTS,
     Permission.READ_PUBLISHED: f"{NON_GUESTS} external",
     Permission.OUTLINE_WHITEPAPER: LEADERS,
+    Permission.REQUEST_COMMENTS: LEADERS,
     Permission.WRITE_SECTION: CONTRIBUTORS,
     Permission.COMMENT_WHITEPAPER: "chair vice_chair editor reviewer member alternate",
     Permission.IMPORT_WHITEPAPER: EDITORS,
