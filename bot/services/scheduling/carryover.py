@@ -5,7 +5,7 @@ left open or reported as done, so that none is reported twice and the chair is a
 to repeated carry-overs.
 """
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from dataclasses import replace
 from datetime import timedelta
 from zoneinfo import ZoneInfo
@@ -41,15 +41,22 @@ def carry_over(work: UnitOfWork, meeting: Meeting) -> tuple[AgendaItem, ...]:
     """
     lock_globally(work.session)
     current = meeting_rows.find(work.session, work.sig.id, meeting.number)
-    for item in (
-        meeting_agendas.in_state(current, AgendaState.ACCEPTED) if current else ()
-    ):
-        agenda_rows.change(
-            work.session,
-            work.sig.id,
-            agenda_rules.with_state(item, AgendaState.DEFERRED),
-        )
+    if current:
+        _defer(work, meeting_agendas.in_state(current, AgendaState.ACCEPTED))
     return _copy_forward(work, ended=meeting.number)
+
+
+def carry_over_postponed(work: UnitOfWork, items: Collection[AgendaItem]) -> None:
+    """Defer the items that notes put off, and copy them to the next meeting."""
+    if items:
+        _defer(work, items)
+        carry_over_deferred(work)
+
+
+def _defer(work: UnitOfWork, items: Iterable[AgendaItem]) -> None:
+    for item in items:
+        deferred = agenda_rules.with_state(item, AgendaState.DEFERRED)
+        agenda_rows.change(work.session, work.sig.id, deferred)
 
 
 def carry_over_deferred(work: UnitOfWork) -> tuple[AgendaItem, ...]:

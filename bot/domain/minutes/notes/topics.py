@@ -1,7 +1,8 @@
-"""Tell which of the topics that were only proposed a meeting's notes cover."""
+"""Tell which of a meeting's topics its notes cover, and which they put off."""
 
 import html
 import re
+from calendar import month_name
 from collections.abc import Collection, Iterator
 from itertools import pairwise
 
@@ -19,21 +20,42 @@ _PUT_OFF = (
     r"deferred|postponed|skipped|(?:no|out of) time|not (?:discussed|covered|reached)"
     r"|carried (?:over|forward)|(?:^|(?:moved|left) \w+ (?:the )?)next (?:time|meeting)"
 )
+# Stricter, as "Piet had no time" or "Postponed to the autumn" reports on the topic.
+_NOT_REACHED = (
+    r"^(?:(?:we had |there was )?no time(?: left)?|(?:we ran )?out of time"
+    r"|not (?:discussed|covered|reached)"
+    r"|(?:deferred|postponed|moved|carried over)"
+    r"(?: to (?:{month}|(?:the )?(?:next|{month}) (?:meeting|time)))?)(?=[,.;]|$)"
+)
 
 
 def minuted_proposals(meeting: Meeting, notes: str) -> list[AgendaItem]:
     """Return the proposed items that have notes under their title, unless put off."""
-    proposed = in_state(meeting, AgendaState.PROPOSED)
-    if not proposed:
-        return []
+    found = _with_first_words(meeting, AgendaState.PROPOSED, notes)
+    covered = (item for item, words in found if not mentions(_PUT_OFF, words))
+    return [*dict.fromkeys(covered)]
+
+
+def postponed_topics(meeting: Meeting, notes: str) -> list[AgendaItem]:
+    """Return the accepted items that the notes leave for the next meeting."""
+    next_month = month_name[meeting.starts_local.month % 12 + 1].lower()
+    not_reached = _NOT_REACHED.format(month=next_month)
+    found = _with_first_words(meeting, AgendaState.ACCEPTED, notes)
+    postponed = (item for item, words in found if mentions(not_reached, words))
+    return [*dict.fromkeys(postponed)]
+
+
+def _with_first_words(
+    meeting: Meeting, state: AgendaState, notes: str
+) -> Iterator[tuple[AgendaItem, str]]:
+    """Yield the items in a state, each with the start of what is written under it."""
+    items = in_state(meeting, state)
+    if not items:
+        return
     titles = {_key(item.title) for item in meeting.agenda}
     text = written_text(notes) if places.is_template(notes) else notes
-    covered = {
-        title
-        for title, words in _first_words(html.unescape(text), titles)
-        if not mentions(_PUT_OFF, words)
-    }
-    return [item for item in proposed if _key(item.title) in covered]
+    for title, words in _first_words(html.unescape(text), titles):
+        yield from ((item, words) for item in items if _key(item.title) == title)
 
 
 def _first_words(text: str, titles: Collection[str]) -> Iterator[tuple[str, str]]:

@@ -16,7 +16,7 @@ from bot.domain.minutes.approvals import Approval
 from bot.domain.minutes.drafts import OWN_DOWNLOAD, ImportedNotes, NotesDraft
 from bot.domain.minutes.imports import ImportedItem, NotesImport, NotesItemKind
 from bot.domain.minutes.notes.template.places import prepared_at
-from bot.domain.minutes.notes.topics import minuted_proposals
+from bot.domain.minutes.notes.topics import minuted_proposals, postponed_topics
 from bot.domain.minutes.notes.vocabulary import mentions
 from bot.domain.minutes.questions import answers_of
 from bot.domain.scheduling.planning import new_meeting, start_fields
@@ -77,6 +77,7 @@ def save(
     _remember_names(work, draft, names or {})
     decided = _approve(work, meeting, draft, names or {})
     carryover.finish_minuted(work, minuted_proposals(meeting, draft.text))
+    carryover.carry_over_postponed(work, postponed_topics(meeting, draft.text))
     drafts.delete(work, draft)
     record = record_to_print(work, number, is_added=is_added)
     applied = [each for each in decided if not each.obstacle]
