@@ -48,7 +48,7 @@ _FINISHED = re.compile(
 _SAME_IN_THE_PAST = re.compile(r"\b(?:is|are|was|were|been|ha(?:s|ve)) (cut|put|set)\b")
 _NOT_YET = re.compile(
     r"(?i)^(?!.*[.!] ).*\?|n['\u2019]t\b|['\u2019]ll\b"
-    r"|\b(?:not|no|never|will|would|should|must"
+    r"|\b(?:not|no(?![,.!] )|never|will|would|should|must"
     r"|be|if|once|almost|nearly|half|partly|partially|soon|still|but|when)\b"
 )
 _QUESTION = re.compile(
@@ -59,6 +59,7 @@ _OTHER_SUBJECT = re.compile(
     r"|survey|vote|paper|comment|remind(?! me [ao])|pause|snooze|cancel|assign|blocked"
     r"|(?:note|log) it|(?:new|add) (?:action|task))|^\w+:(?= \w+ to )"
 )
+_ALL_OWN = re.compile(r"(?i)\b(?:all|both)(?: of)? my (?:open )?(?:actions|tasks)\b")
 
 
 class Report(NamedTuple):
@@ -67,6 +68,13 @@ class Report(NamedTuple):
     intent: str
     refs: list[str]
     new_owner: str = ""
+
+
+def with_own_references(line: str, titles: Mapping[str, str]) -> str:
+    """Replace "all my actions" by their references, in a request for more time."""
+    if not (titles and (_MORE_TIME.search(line) or _EXTEND.match(line))):
+        return line
+    return _ALL_OWN.sub(", ".join(titles), line)
 
 
 def read_report(

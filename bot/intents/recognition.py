@@ -24,6 +24,7 @@ from bot.intents.named_records import (
     recognise_named_record,
     recognise_own_action,
 )
+from bot.intents.own_actions import with_own_references
 from bot.intents.series_breaks import (
     asks_for_break,
     changes_schedule,
@@ -119,6 +120,8 @@ def recognise(
             return Recognition(UNCLEAR)
         catalogue = catalogue._replace(commands={command: catalogue.commands[command]})
     line = with_whether(_THANKS.sub("", _SALUTATION.sub("", line)))
+    if context:
+        line = with_own_references(line, context.own_actions)
     return recognise_fixed_request(line, catalogue) or _recognise_clauses(
         line, catalogue, context
     )

@@ -1,8 +1,9 @@
 """Fills an intent's slots from a request and from what is happening in the group."""
 
 import re
+from dataclasses import replace
 
-from bot.domain.actions.numbers import may_continue
+from bot.domain.actions.numbers import listed_numbers, may_continue
 from bot.domain.common import folding
 from bot.domain.common.text import MENTION
 from bot.domain.whitepaper.sections import comment_after_name, is_whole_paper
@@ -49,6 +50,11 @@ _ABOUT_A_MEMBER = (
     *("/sig members change", "/sig members remove"),
 )
 _LEAVER = re.compile(r"(?<=remove )\w+|\w+(?= (?:\w+ )?(?:left|leaves|is leaving)\b)")
+# A colleague who hasn't joined has a name that the group doesn't know.
+_ABSENTEE = re.compile(
+    r"(?!(?:We|Sorry|Apologies|Still|Just|Also|Maybe|No|\w+(?:[^il]|al)ly|\w+day) )"
+    r"[A-ZÀ-Þ]\w+ (?:can.?t|cannot|won.t|will not) (?:come|attend|join|make it)\b"
+)
 _ONLY_FOR_ONESELF = ("/sig pause", "/sig leave")
 # If the request names a cluster, these become its contacts or its profile.
 _DIRECTORIES = ("/sig members", "/sig clusters", "/sig clusters show")
@@ -120,6 +126,7 @@ def read_slots(intent: Intent, line: str, context: Context | None) -> tuple[str,
         separator = " to " if match["range"] else ", "
         actions += f"{separator}A-{match['number']}"
         rest = rest[match.end() :]
+    context = context and _with_latest_due_date(context, actions)
     name, values = _read_slots(intent, line[: first.end()] + rest, context)
     if name == "/action cancel":
         values["text"] = _reason_to_cancel(line, values["text"])
@@ -130,6 +137,15 @@ def read_slots(intent: Intent, line: str, context: Context | None) -> tuple[str,
     if others or may_continue(unread, is_date="{when}" in intent.line):
         return "/action list", {}  # never offer to change only some of those named
     return name, values | {"A": actions}
+
+
+def _with_latest_due_date(context: Context, actions: str) -> Context:
+    """Count "two more weeks" from the latest due date, so that none is shortened."""
+    refs = [f"A-{number}" for number in listed_numbers(actions)[0]]
+    days = [context.due_dates[ref] for ref in refs if ref in context.due_dates]
+    if not days:
+        return context
+    return replace(context, due_dates={**context.due_dates, refs[0]: max(days)})
 
 
 def _list_instead(intent: Intent, line: str, context: Context | None) -> str:
@@ -230,7 +246,7 @@ def _person_slots(
     person = values["person"] or ("" if named[1:] else "".join(named))
     if intent.name != "/meeting rsvp":
         return {"person": person, "cluster": ""} if person else {}
-    is_other = person or _starts_with_member(line, context)
+    is_other = person or _starts_with_member(line, context) or _ABSENTEE.match(line)
     is_own = not is_other or _FIRST_PERSON.intersection(words)
     return {} if is_own or values["reply"] == "substitute" else {"reply": ""}
 

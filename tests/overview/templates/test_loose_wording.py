@@ -895,3 +895,44 @@ def test_list_name_or_remark_does_not_mislead(text, line):
     (choice,) = recognise(text, CATALOGUE, context).choices
 
     assert choice.invocation.line == line
+
+
+OWNER = replace(
+    CONTEXT,
+    own_actions={"A-1": "Draft the survey", "A-2": "Book the venue"},
+    due_dates={"A-1": date(2027, 1, 20), "A-2": date(2027, 2, 5)},
+)
+
+
+@pytest.mark.parametrize(
+    ("text", "command"),
+    [
+        ("No, the survey is done", "done A-1"),
+        ("I need more time for all my actions", "due A-1, A-2"),
+        ("Please extend all my tasks until 1 March", "due A-1, A-2 1 March 2027"),
+        ("I need two more weeks for both my tasks", "due A-1, A-2 19 February 2027"),
+        ("Postpone A-1 and A-2 by two weeks", "due A-1, A-2 19 February 2027"),
+        ("Postpone A-1 by two weeks", "due A-1 3 February 2027"),
+        ("Show all my actions", "mine"),
+    ],
+)
+def test_request_about_own_actions(text, command):
+    choice = recognise(text, CATALOGUE, OWNER).choices[0]
+
+    assert choice.invocation.line == f"/action {command}"
+
+
+@pytest.mark.parametrize(
+    ("text", "is_own"),
+    [
+        ("Eva can't come", False),
+        ("Emily won't attend the next meeting", False),
+        ("Sorry can't come", True),
+        ("Unfortunately cannot attend", True),
+        ("Eva can't come, and I can't either", True),
+    ],
+)
+def test_absence_of_someone_who_has_not_joined_is_not_the_senders(text, is_own):
+    choice = recognise(text, CATALOGUE, CONTEXT).choices[0]
+
+    assert ("not attending" in choice.label) is is_own
