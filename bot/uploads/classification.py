@@ -7,7 +7,11 @@ from bot.domain.common.files import reimport
 from bot.domain.common.files.content import Classification, ContentKind
 from bot.domain.group.themes import DEFAULT_THEMES
 from bot.domain.imports.agendas import classify_agenda
-from bot.domain.imports.classification import NOTES_THRESHOLD, classify_prose
+from bot.domain.imports.classification import (
+    MAYBE_NOTES_THRESHOLD,
+    NOTES_THRESHOLD,
+    classify_prose,
+)
 from bot.domain.imports.spreadsheets.evidence import is_clearly_a_table
 from bot.domain.minutes.notes import looks_like_notes
 from bot.domain.minutes.notes.template import places
@@ -65,7 +69,10 @@ def _classify(name: str, data: bytes) -> Classification:
         return Classification(kind=ContentKind.TABLE, is_guess=not _is_csv(name))
     else:
         kind = classify_prose(name, text, notes=score)
-    return Classification(kind=kind, text=text, is_guess=True)
+    may_be_notes = score >= MAYBE_NOTES_THRESHOLD
+    return Classification(
+        kind=kind, text=text, is_guess=True, may_be_notes=may_be_notes
+    )
 
 
 def _is_csv(name: str) -> bool:

@@ -14,10 +14,13 @@ from bot.documents import open_file
 from bot.domain.common.errors import NotAllowedError
 from bot.domain.common.files.content import ContentKind, ContentSource, require_size
 from bot.domain.common.permissions import Permission
+from bot.domain.meetings.reminders import lacks_minutes
+from bot.domain.meetings.views import MeetingFilter
 from bot.intents.long_requests import fits_request
 from bot.memory import when_queued
 from bot.services import practices
 from bot.services.group import callers, members
+from bot.services.meetings import queries as meeting_queries
 from bot.slack import files as slack_files
 from bot.slack import lookups, origins
 from bot.slack.callers import possible_groups
@@ -166,6 +169,8 @@ def _classify(request: Request, file: SharedFile) -> None:
     kind = classification.kind
     if classification.is_guess:
         kind = _expected_kind(request, kind)
+    if kind is None and classification.may_be_notes and _owes_notes(request):
+        kind = ContentKind.NOTES
     if kind is None:
         _ask_for_kind(request)
         return
@@ -189,6 +194,14 @@ def _expected_kind(request: Request, guess: ContentKind | None) -> ContentKind |
     if is_from_form and guess is not ContentKind.TABLE:
         return ContentKind.PRACTICE
     return guess
+
+
+def _owes_notes(request: Request) -> bool:
+    """Whether the sender may write minutes, and the last meeting has none yet."""
+    if not request.caller.may(request.deps.clock, Permission.WRITE_MINUTES):
+        return False
+    past = request.read(meeting_queries.list_meetings, period=MeetingFilter.PAST)
+    return bool(past.meetings) and lacks_minutes(past.meetings[0])
 
 
 def _dispatch(request: Request, kind: ContentKind, file: SharedFile, text: str) -> None:

@@ -87,8 +87,8 @@ _DECIDES = any_of(rf"""we(?:.re| are) (?:not )?going (?:to|with|for|ahead),
     we (?:\w+ ){{0,2}}(?:picked|validated|fixed|went (?:for|with)), ^conclusion(?=:),
     landed [io]n, settled(?! up), ^agreed, group (?:approves|decides|agrees),
     it is (?:agreed|approved|accepted|validated), approved that,
-    (?:every(?:one|body)|all) agrees? (?:that|to),
-    ^(?!\w+ (?:presented|showed) ).*(?:[,] {assent.UNOPPOSED}|\b(?:every(?:one|body)|all)
+    {_ALL} agrees? (?:that|to),
+    ^(?!\w+ (?:presented|showed) ).*(?:[,] {assent.UNOPPOSED}|\b{_ALL}
     (?:\w+ )?(?:ok|fine|happy) with (?:that|this|it)), so we (?:start|begin) with,
     (?:this|that) (?:is|was) (?:\w+ )?(?:agreed|decided), also agreed,
     (?<=[,] )agreed(?=\W*$),
