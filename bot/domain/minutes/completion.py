@@ -90,7 +90,8 @@ _REPLY = re.compile(
 _RESPONSES = re.compile(
     r"(?:(?:,|\.| and(?: that)?|(?:,| and)(?: we)? (?:have|has|got|received)) | \()\w+ "
     r"(?:answers|replies|responses|registrations|entries|views|visits|downloads)"
-    r"(?: have (?:arrived|come in|been received))? so far\)?"
+    r"(?: have (?:arrived|come in|been received))?"
+    r" (?:so far|until now|up to now|to date)\)?"
 )
 _NO_ANSWER = re.compile(
     r"(?i)[,.;] (?:but )?(?:no (?:answer|reply|response|reaction)s?(?: yet| so far)?"

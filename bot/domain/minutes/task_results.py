@@ -31,7 +31,7 @@ _COLLECTS = "get collect gather obtain request"
 _PRODUCED = f"{_COMPLETED}|ready|written|{_PUBLISHED}|{_SENT}|{_RECEIVED}"
 # By a task's verb, what else shows that it is done. A finished text is not yet sent.
 _RESULTS = {
-    "write draft prepare make create set build design compile produce draw put": (
+    "write draft prepare make create set build design compile produce draw put take": (
         _PRODUCED
     ),
     "complete finish finalise finalize": (
@@ -49,7 +49,7 @@ _RESULTS = {
     ),
     "ask apply": f"{_COMPLETED}|granted|approved|said yes",
     "invite": f"{_COMPLETED}|confirmed|accepted",
-    "look search": f"{_COMPLETED}|found|{_WE_HAVE}",
+    "look search": f"{_COMPLETED}|found|booked|{_WE_HAVE}",
     "hold run host organise organize": f"{_COMPLETED}|held|ran|(?:took|taken) place",
     "talk speak meet contact call approach": (
         "talked|spoken?|met|contacted|took place|(?:was|been|got) in touch"

@@ -21,8 +21,7 @@ OPEN = (
 
 @pytest.fixture
 def group(database):
-    rows = (f"{n} | {each} | 5 February 2027 | Open" for n, each in enumerate(OPEN, 1))
-    return after_first_minutes(database, table(*rows))
+    return with_open(database, *OPEN)
 
 
 def offers(group, text):
@@ -98,6 +97,7 @@ def test_task_whose_object_is_named_before_it(group, text, expected):
         ),
         ("Anna and Piet met the ministry. They will publish a call in March.", []),
         ("Anna is in touch with the hospitals. They will send data by 1 March.", []),
+        ("The second offer is cheaper. He orders it this week.", []),
         ("Piet is our guest speaker. He runs a small company.", []),
     ],
 )
@@ -183,6 +183,7 @@ def test_choice_after_a_label_is_ticked(group):
             "The venue in Odense is booked for 17 June. We still need a speaker.",
             ["Book the venue"],
         ),
+        ("The survey went out on 2 Feb. 31 answers until now.", ["Launch the survey"]),
         ("The press release was published.", ["Press release"]),
         (
             "Chapters: foreword and skills are in.",
@@ -210,3 +211,30 @@ def test_report_beside_other_news(group, text, finished):
 )
 def test_late_action_goes_to_the_member_who_will_do_it(group, text, owner):
     assert offers(group, text) == [f"A-8 {owner}: Update the flyer 1/3"]
+
+
+def with_open(database, *actions):
+    rows = (
+        f"{n} | {each} | 5 February 2027 | Open" for n, each in enumerate(actions, 1)
+    )
+    return after_first_minutes(database, table(*rows))
+
+
+@pytest.mark.parametrize(
+    ("title", "text", "expected"),
+    [
+        ("Look for a venue", "Piet to book the venue", "Piet: Book the venue"),
+        ("Look for a venue", "The venue is booked.", "Done: Look for a venue"),
+        ("Take the foreword", "The foreword is in.", "Done: Take the foreword"),
+    ],
+)
+def test_next_step_is_told_from_the_open_one(database, title, text, expected):
+    assert offers(with_open(database, f"{title} | Piet"), text) == [expected]
+
+
+def test_pronoun_does_not_link_a_report_to_an_action(database):
+    translation = "Translate them (questions)"
+    group = with_open(database, "Draft the questions | Anna", f"{translation} | Piet")
+    text = "Questions: Anna sent them round. Translation: Piet needs until 19 Feb."
+
+    assert f"A-2 Piet: {translation} 19/2" in offers(group, text)

@@ -214,4 +214,6 @@ def similarity(first: Keywords, second: Keywords) -> float:
 
 def _is_typo(word: str, others: Keywords) -> bool:
     is_long = word.isalpha() and word[3:]
+    if word in vocabulary.VERBS:  # "book" is not a misspelling of "look"
+        others -= vocabulary.VERBS
     return bool(is_long) and any(count_typos(word, other) == 1 for other in others)

@@ -50,6 +50,8 @@ _NO_TOPIC = (
 _SUBJECT = re.compile(r"[A-ZÀ-Þ]\w+(?: (?:and )?[A-ZÀ-Þ]\w+)?(?=[ :])")
 # After "Anna and Piet met the ministry", "they" is as likely to be the ministry.
 _OTHER_PARTY = r"(?:ask|invit|contact|visit|call|remind)\w*|mee?t|with|to the"
+# "They" may be outsiders, and "He orders it" says neither who nor what.
+_NEEDS_ANTECEDENT = re.compile(r"They |(?:He|She) \w+s (?:it|them)\b")
 _MONTH_OR_PLACE = re.compile(r"(?:(?<=\d )|(?<= in ))[A-Z]\w+")
 _SAME_DATE = re.compile(r",? (?:by |with )?(?:the )?same (?:date|deadline)(?=\W*$)")
 _ARROW = re.compile(r"\w+ (?:[-=]>|→) ")
@@ -111,7 +113,7 @@ class ProseTaskCollector:
                 continue
             is_request = loose.is_request(sentence[:MAX_ITEM_LENGTH])
             owners = _antecedent(sentence, before, people)
-            if sentence.startswith("They ") and not owners:
+            if _NEEDS_ANTECEDENT.match(sentence) and not owners:
                 continue
             if (is_statement or is_request) and len(self._guessed) < MAX_GUESSES:
                 is_commitment = self._states_commitment(sentence)
