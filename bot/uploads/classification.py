@@ -8,9 +8,9 @@ from bot.domain.common.files.content import Classification, ContentKind
 from bot.domain.group.themes import DEFAULT_THEMES
 from bot.domain.imports.agendas import classify_agenda
 from bot.domain.imports.classification import (
-    MAYBE_NOTES_THRESHOLD,
     NOTES_THRESHOLD,
     classify_prose,
+    may_be_notes,
 )
 from bot.domain.imports.spreadsheets.evidence import is_clearly_a_table
 from bot.domain.minutes.notes import looks_like_notes
@@ -69,9 +69,11 @@ def _classify(name: str, data: bytes) -> Classification:
         return Classification(kind=ContentKind.TABLE, is_guess=not _is_csv(name))
     else:
         kind = classify_prose(name, text, notes=score)
-    may_be_notes = score >= MAYBE_NOTES_THRESHOLD
     return Classification(
-        kind=kind, text=text, is_guess=True, may_be_notes=may_be_notes
+        kind=kind,
+        text=text,
+        is_guess=True,
+        may_be_notes=kind is None and may_be_notes(text, notes=score),
     )
 
 

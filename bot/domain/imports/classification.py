@@ -13,7 +13,7 @@ from bot.domain.practices.validation import LIMITS
 
 # Thresholds for ``looks_like_notes``: probably notes, and possibly notes.
 NOTES_THRESHOLD = 0.5
-MAYBE_NOTES_THRESHOLD = 0.3
+_MAYBE_NOTES_THRESHOLD = 0.3
 
 
 # Only the title area counts: a practice may well mention a white paper further down.
@@ -36,6 +36,11 @@ _PROJECT = re.compile(
 )
 
 
+def may_be_notes(text: str, *, notes: float) -> bool:
+    """Whether a text has some signs of notes, and isn't laid out as a case study."""
+    return notes >= _MAYBE_NOTES_THRESHOLD and not is_case_study(text)
+
+
 def classify_prose(name: str, text: str, *, notes: float) -> ContentKind | None:
     """Classify prose, or return None if its kind is unclear.
 
@@ -47,7 +52,7 @@ def classify_prose(name: str, text: str, *, notes: float) -> ContentKind | None:
     if name and _PAPER.search(f"{name} {text[:_HEAD]}"):
         return ContentKind.PAPER
     is_too_long = len(text) > LIMITS["description"]
-    if is_too_long or (notes >= MAYBE_NOTES_THRESHOLD and not is_case_study(text)):
+    if is_too_long or may_be_notes(text, notes=notes):
         return None
     if LINK.fullmatch(text.strip()) or _PROJECT.search(text[:_SAMPLE]):
         return ContentKind.PRACTICE

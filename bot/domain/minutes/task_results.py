@@ -116,11 +116,16 @@ _TOPIC = re.compile(r" (?:for|of|about|on) (?!the (?:web)?site|the drive)(.+)")
 
 def results_of(task: str) -> str:
     """Return a pattern for the words that say that a task is finished."""
-    if not starts_with_verb(task) and is_usual_topic(task):  # "Press release"
-        return f"{_DONE}|{_COMPLETED}|{_PUBLISHED}|{_SENT}"
     verb = _verb_of(task)
     others = (words for verbs, words in _RESULTS.items() if verb in set_of(verbs))
-    return f"{_DONE}|{_past_of(task)}|{next(others, _COMPLETED)}"
+    general = f"{_COMPLETED}|{_PUBLISHED}|{_SENT}" if _is_noun(task) else _COMPLETED
+    return f"{_DONE}|{_past_of(task)}|{next(others, general)}"
+
+
+def _is_noun(task: str) -> bool:
+    """Whether a title is like "Press release", and so names no step."""
+    has_verb = starts_with_verb(task) or mentions("the|an?", task)
+    return is_usual_topic(task) and not has_verb
 
 
 def states_result(sentence: str, task: str) -> bool:

@@ -98,6 +98,7 @@ def test_task_whose_object_is_named_before_it(group, text, expected):
         ("Anna and Piet met the ministry. They will publish a call in March.", []),
         ("Anna is in touch with the hospitals. They will send data by 1 March.", []),
         ("The second offer is cheaper. He orders it this week.", []),
+        ("They want a plan, so Piet writes the text.", ["Piet: Write the text"]),
         ("Piet is our guest speaker. He runs a small company.", []),
     ],
 )
@@ -225,6 +226,7 @@ def with_open(database, *actions):
     [
         ("Look for a venue", "Piet to book the venue", "Piet: Book the venue"),
         ("Look for a venue", "The venue is booked.", "Done: Look for a venue"),
+        ("Film the webinar", "Piet filmed the webinar.", "Done: Film the webinar"),
         ("Take the foreword", "The foreword is in.", "Done: Take the foreword"),
     ],
 )
@@ -238,3 +240,17 @@ def test_pronoun_does_not_link_a_report_to_an_action(database):
     text = "Questions: Anna sent them round. Translation: Piet needs until 19 Feb."
 
     assert f"A-2 Piet: {translation} 19/2" in offers(group, text)
+
+
+@pytest.mark.parametrize("opening", ["Piet will", "Action: Piet to"])
+@pytest.mark.parametrize("readers", ["comments by", "feedback from all until"])
+def test_deadline_for_comments_is_not_the_owners(group, opening, readers):
+    rest = f"a concept note by 20 February, {readers} 10 March"
+
+    assert offers(group, f"{opening} send {rest}") == [f"Piet: Send {rest} 20/2"]
+
+
+def test_subject_ends_before_a_reason(group):
+    text = "We need the banner because time is short. Piet prints it."
+
+    assert offers(group, text) == ["Piet: Print it (banner)"]

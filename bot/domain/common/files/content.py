@@ -42,7 +42,7 @@ class Classification:
 
     ``text`` is the extracted text, if classification needed it. ``is_guess`` is false
     if the format leaves no doubt, as for a workbook or one of the bot's own files.
-    ``may_be_notes`` means that the text has some signs of a meeting's notes.
+    ``may_be_notes`` means that an unclear text has some signs of a meeting's notes.
     """
 
     kind: ContentKind | None

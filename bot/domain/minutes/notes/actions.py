@@ -63,6 +63,8 @@ _BY_NEXT_MEETING = re.compile(
 _DEPENDENT = f"{vocabulary.REFERS_BACK}|{signals.CHANGE}|{vocabulary.HEDGE}|latest"
 # In "Piet checks it and Zora signs it", neither task depends on the other's words.
 _STEP_ON_IT = re.compile(r"\w+ (?:it|them)\b")
+# In "Circulate it by 3 May, comments by 10 May", the second date is for the readers.
+_BEFORE_RESPONSE = re.compile(r"[,;] (?=(?:comments|feedback|replies|answers|input) )")
 _OPENS_REMARK = vocabulary.NOT_NAMES - vocabulary.ARTICLES
 # Before anything but "we", these letters may be someone's initials.
 _POSTSCRIPT = re.compile(r"^(?:PS|P\.S\.|NB):? (?=[Ww]e )")
@@ -302,6 +304,9 @@ class ActionReader:
         return replace(action, owners=owners, due=due or action.due) if owners else None
 
     def _with_due(self, action: ProposedAction) -> ProposedAction:
+        task, *responses = _BEFORE_RESPONSE.split(action.text, maxsplit=1)
+        if responses and (own := self._with_due(replace(action, text=task))).due:
+            return replace(own, text=action.text)
         extracted = dates.find(
             with_marked_deadline(action.text), dates.DateContext(day=self.held_on)
         )

@@ -145,7 +145,8 @@ _AFTER_NOUN = "|".join(
 _NOUN_PHRASE = re.compile(
     r"(?i)\b(?:(?:the|an?|our|(?<=have )\d+) |(?=(?!it|that|let)\w+'s \w))"
     rf"((?:\w+'s )?\w\w+(?: (?!\w+n't|(?:{_AFTER_NOUN}|{signals.PAST}|was|were"
-    r"|ha[sd]|have|last|yesterday|today|still|looks|\w+ly)\b)\w+){0,2})"
+    r"|ha[sd]|have|last|yesterday|today|still|looks|\w+ly"
+    r"|because|since|until|while|although|though|without)\b)\w+){0,2})"
 )
 # In "a form for the workshop", only the form is what "it" may refer to.
 _PURPOSE = re.compile(

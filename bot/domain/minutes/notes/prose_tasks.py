@@ -112,9 +112,6 @@ class ProseTaskCollector:
             ):
                 continue
             is_request = loose.is_request(sentence[:MAX_ITEM_LENGTH])
-            owners = _antecedent(sentence, before, people)
-            if _NEEDS_ANTECEDENT.match(sentence) and not owners:
-                continue
             if (is_statement or is_request) and len(self._guessed) < MAX_GUESSES:
                 is_commitment = self._states_commitment(sentence)
                 # Notes may open like "Port logistics SIG", in which "Port" is no owner.
@@ -123,6 +120,9 @@ class ProseTaskCollector:
                 firm, guessed = self._read_loose(
                     task, planned, line, topic, is_commitment=is_commitment
                 )
+                owners = _antecedent(sentence, before, people)
+                if _NEEDS_ANTECEDENT.match(sentence) and not owners:
+                    guessed = [each for each in guessed if each.owners]
                 label = _label_of(sentence, people)
                 self._assigned += [_with_label(each, label) for each in firm]
                 self._guessed += [_as_guess(each, owners, topic) for each in guessed]
