@@ -79,7 +79,6 @@ _WE = re.compile(
     rf"[Ww]e {_ADVERBS}(?=(.+))"
 )
 _ARRANGEMENT = r"the \w+(?: \w+)?|it|fee|price|title|participation|membership|meetings"
-_OFFICE = "(?:the |our )?(?:vice|chair|editor|secretary)"
 _DECIDES = any_of(rf"""we(?:.re| are) (?:not )?going (?:to|with|for|ahead),
     we(?: will|.ll| won.t)(?! see| hear| know), ^(?:going|went) (?:with|for),
     from now on, unanimous(?:ly)?, out of scope, (?:the|a|our) (?:\w+ )?decision,
@@ -95,7 +94,8 @@ _DECIDES = any_of(rf"""we(?:.re| are) (?:not )?going (?:to|with|for|ahead),
     (?:idea|proposal) .* (?:is|was) (?:rejected|turned down),
     {assent.UNOPPOSED} to, there was agreement (?:that|to),
     (?:we|group) (?:endorsed|supported(?= \w+ing)), ^green light for,
-    (?:(?:was|is) (?:elected|appointed)|stays|remains|continues)(?: as)? {_OFFICE},
+    (?:(?:was|is) (?:elected|appointed)|stays|remains|continues)(?: as)?
+    {vocabulary.OFFICER},
     (?:is|are) fixed, fixed(?=:| at), set at,
     (?:^|^from \w+,? |so )(?:{_ARRANGEMENT}) will(?: not| only)?
     (?:be|have|start|take place)""")
