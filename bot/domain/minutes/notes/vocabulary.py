@@ -361,10 +361,11 @@ TAKES_PEOPLE = _any("""ask, remind, invite, tell, get, help, contact, with, for,
     encourage, urge, thank""")
 REFERS_BACK = _any("""it, its, them, their, this, these, those, him, her, one, again,
     rest, others?""")
+_ASIDE = "(?:probably |also |unfortunately )?"
 OFFICER = "(?:the |our )?(?:vice|chair|editor|secretary)"
 # What follows "will" in a sentence that gives no one anything to do.
-NOT_A_TASK = _any(f"""(?:probably |also |unfortunately )?(?:be(?! responsible| in
-    charge| (?!travell?ing|leaving|retiring|missing)[a-z]+ing)|not|no longer|miss|retire),
+NOT_A_TASK = _any(f"""{_ASIDE}(?:be(?! responsible| in charge|
+    (?!travell?ing|leaving|retiring|missing)[a-z]+ing)|not|no longer|miss|retire),
     (?:take|go on|have) (?:a |some |annual |parental )?(?:leave|holidays?|vacation),
     change (?:jobs?|employers?), start (?:a|his|her) new job, step down, become(?! the),
     (?:go on|return from) (?:[a-z]+ )?leave, continue (?:working|to work) on,
