@@ -18,7 +18,8 @@ from bot.services.minutes.notes import answers
 from support.meetings.monthly_minutes import MonthlyGroup, owner_of, table
 from support.meetings.scenarios_meetings import add_meeting_now
 
-pytestmark = pytest.mark.slow
+# Saving all of the tuning notes twice takes over two minutes on an idle machine.
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(900)]
 
 FOLDER = Path(__file__).parents[2] / "data" / "free_notes"
 HELD_AT = datetime(2027, 2, 9, 13, tzinfo=UTC)
