@@ -218,7 +218,7 @@ def _shared_status(line: str, titles: Sequence[str]) -> list[str]:
     subjects = _subjects(match["subjects"], titles) if match else []
     if match is None or not subjects[1:]:
         return []
-    if match["status"] == "in":
+    if match["status"] == "in":  # unlike "done", it says nothing without its verb
         return [f"{each} is in" for each in subjects]
     return [_with_status(each, match["status"]) for each in subjects]
 

@@ -12,12 +12,16 @@ pytestmark = pytest.mark.extended
 TOPIC = "Fees & dues"
 
 
-@pytest.fixture
-def group(database):
+def with_topic(database, state):
     group = MonthlyGroup(database)
     meeting = group.record(1).meeting
-    add_items(database, group.group.sig.id, meeting, TOPIC, state=AgendaState.PROPOSED)
+    add_items(database, group.group.sig.id, meeting, TOPIC, state=state)
     return group
+
+
+@pytest.fixture
+def group(database):
+    return with_topic(database, AgendaState.PROPOSED)
 
 
 @pytest.mark.parametrize(
@@ -52,10 +56,7 @@ def test_topic_in_own_notes(group, notes, returns):
 
 @pytest.fixture
 def with_accepted_topic(database):
-    group = MonthlyGroup(database)
-    meeting = group.record(1).meeting
-    add_items(database, group.group.sig.id, meeting, TOPIC, state=AgendaState.ACCEPTED)
-    return group
+    return with_topic(database, AgendaState.ACCEPTED)
 
 
 @pytest.mark.parametrize(

@@ -95,7 +95,7 @@ _DECIDES = any_of(rf"""we(?:.re| are) (?:not )?going (?:to|with|for|ahead),
     {assent.UNOPPOSED} to, there was agreement (?:that|to),
     (?:we|group) (?:endorsed|supported(?= \w+ing)), ^green light for,
     (?:(?:was|is) (?:elected|appointed)|stays|remains|continues)(?: as)?
-    {vocabulary.OFFICER},
+    {vocabulary.ELECTED_OFFICE},
     (?:is|are) fixed, fixed(?=:| at), set at,
     (?:^|^from \w+,? |so )(?:{_ARRANGEMENT}) will(?: not| only)?
     (?:be|have|start|take place)""")

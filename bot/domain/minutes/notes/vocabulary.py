@@ -361,16 +361,17 @@ TAKES_PEOPLE = _any("""ask, remind, invite, tell, get, help, contact, with, for,
     encourage, urge, thank""")
 REFERS_BACK = _any("""it, its, them, their, this, these, those, him, her, one, again,
     rest, others?""")
-_ASIDE = "(?:probably |also |unfortunately )?"
-OFFICER = "(?:the |our )?(?:vice|chair|editor|secretary)"
+_ADVERB = "(?:probably |also |unfortunately )?"
+# Unlike ``OFFICE``, only the offices to which a group elects a member.
+ELECTED_OFFICE = "(?:the |our )?(?:vice|chair|editor|secretary)"
 # What follows "will" in a sentence that gives no one anything to do.
-NOT_A_TASK = _any(f"""{_ASIDE}(?:be(?! responsible| in charge|
+NOT_A_TASK = _any(f"""{_ADVERB}(?:be(?! responsible| in charge|
     (?!travell?ing|leaving|retiring|missing)[a-z]+ing)|not|no longer|miss|retire),
     (?:take|go on|have) (?:a |some |annual |parental )?(?:leave|holidays?|vacation),
     change (?:jobs?|employers?), start (?:a|his|her) new job, step down, become(?! the),
     (?:go on|return from) (?:[a-z]+ )?leave, continue (?:working|to work) on,
     leave (?:the|us|her|his), chair(?=[.]?$),
-    (?:stay|remain)(?: as)? {OFFICER}, stay in(?! charge| touch| contact),
+    (?:stay|remain)(?: as)? {ELECTED_OFFICE}, stay in(?! charge| touch| contact),
     follow(?=[.]?$| soon| later| (?:this|next) (?:week|month)),
     im urlaub, abwesend, op vakantie, afwezig, en (?:conges?|vacances), absente?,
     de vacaciones""")
