@@ -42,7 +42,8 @@ _NEXT_SUBJECT = re.compile(
     r"(?<=,) (?=and the |(?:and|but|while) [A-ZÀ-Þ]\w)"
     r"| (?=and the \w+(?: \w+){0,3} (?:is|are|ha(?:s|ve)) )"
     r"| (?=(?:and|so) (?:we|the group|the team) (?:agreed|decided|approved|chose) )"
-    rf"| (?=(?:and|but|while) [A-ZÀ-Þ]\w+ (?:has|is|still|{signals.PAST})\b)"
+    rf"| (?=(?:and|but|while) (?:[A-ZÀ-Þ]\w+ ){{1,2}}"
+    rf"(?:has|is|still|{signals.PAST})\b)"
 )
 _NEXT_NUMBER = re.compile(
     r"(?<=[,;])(?<!A-\d,)(?<!A-\d\d,) (?=(?:and )?(?:A-|[Cc]h(?:apter|\.)? ?)\d)"

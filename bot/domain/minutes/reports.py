@@ -18,6 +18,7 @@ from bot.domain.minutes.notes import signals
 from bot.domain.minutes.notes.people import starts_with_verb
 from bot.domain.minutes.notes.prose import plain_lines, split_statements
 from bot.domain.minutes.notes.vocabulary import mentions
+from bot.domain.minutes.notes.written_names import without_at_signs, without_surnames
 from bot.domain.minutes.report_items import continues_task, verb_of
 from bot.domain.minutes.report_matching import assign, evidence_for
 from bot.domain.minutes.report_passages import Passage, Sentence, read_passages
@@ -97,6 +98,7 @@ def find_reports(
     ``items`` have been read from the same text, and ``key_of`` finds a member by name.
     Unless it ``reads_numbers``, "A-2" may be the secretariat's number for any action.
     """
+    text = without_at_signs(text, key_of)
     passages = read_passages(text, actions, items, key_of, reads_numbers=reads_numbers)
     found = assign(passages, actions)
     starts = [passage[0] for _, passage in found]
@@ -126,12 +128,13 @@ def _report(
     text = words
     if citation := first.citations.get(action.numbers):
         after = (citation.after + words.removeprefix(first.text)).strip()
-        said = replace(citation, after=after).report(key_of)
+        said = without_surnames(replace(citation, after=after).report(key_of), key_of)
         text = after if citation.has_title else words
     else:
-        said = _without_speaker(words, action, key_of)
+        said = _without_speaker(without_surnames(words, key_of), action, key_of)
     is_cited = citation is not None
-    progress = progress_of(said, action.outcome.text, is_listed=bool(read) or is_cited)
+    task = without_surnames(action.outcome.text, key_of)
+    progress = progress_of(said, task, is_listed=bool(read) or is_cited)
     is_ticked = any(item.is_done and not item.is_cancelled for item in read)
     if is_ticked and progress is Progress.OPEN and not is_unfinished(words):
         progress = Progress.PROBABLY_DONE

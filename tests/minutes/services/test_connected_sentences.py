@@ -2,8 +2,7 @@
 
 import pytest
 
-from support.meetings.monthly_minutes import after_first_minutes, table
-from support.meetings.saved_notes import NAMES
+from support.meetings.offers import offers, with_open
 
 pytestmark = pytest.mark.extended
 
@@ -22,29 +21,6 @@ OPEN = (
 @pytest.fixture
 def group(database):
     return with_open(database, *OPEN)
-
-
-def offers(group, text):
-    """Describe what a preview ticks and, after a question mark, what it suggests."""
-    draft = group.preview(2, f"Present: Anna, Piet, Zora\n\n{text}").draft
-    items = (*draft.items, *draft.to_review)
-    return [
-        describe(item) if item.selected else f"? {describe(item)}"
-        for item in items
-        if item.selected or item.is_untouched
-    ]
-
-
-def describe(item):
-    values = item.outcome
-    if item.is_decision:
-        return f"Decision: {values.text}"
-    if item.is_done:
-        return f"Done: {values.text}"
-    names = [NAMES[key.rpartition(".")[2]].split()[0] for key in values.owners]
-    due = f" {values.due:%-d/%-m}" if values.due else ""
-    number = f"A-{item.numbers[0]} " if item.numbers else ""
-    return f"{number}{'+'.join(names)}: {values.text}{due}"
 
 
 @pytest.mark.parametrize(
@@ -212,13 +188,6 @@ def test_report_beside_other_news(group, text, finished):
 )
 def test_late_action_goes_to_the_member_who_will_do_it(group, text, owner):
     assert offers(group, text) == [f"A-8 {owner}: Update the flyer 1/3"]
-
-
-def with_open(database, *actions):
-    rows = (
-        f"{n} | {each} | 5 February 2027 | Open" for n, each in enumerate(actions, 1)
-    )
-    return after_first_minutes(database, table(*rows))
 
 
 @pytest.mark.parametrize(

@@ -36,7 +36,7 @@ CARRIED_MARK = re.compile(
 )
 _NUMBERING = re.compile(
     r"(?:A[IP]? ?|#)?\d[\d./-]{0,8}(?:[:)]|\.| -) (?!\d)|A[IP]?\d[\d.-]* (?![a-z])"
-    r"|NEW (?=[A-ZÀ-Þ][a-z]+:)"
+    r"|NEW (?=[A-ZÀ-Þ][a-z]+(?: \w+)?:)"
 )
 _CLAUSE_END = re.compile(
     r"(?:;|(?<=[\w)]{2})(?<!\b[DM]r)\.|(?<=\d)\.|(?P<weak>,? and|,))"

@@ -22,6 +22,14 @@ _EVERYDAY_SIGNS = frozenset(
         "minutes of",
         "previous minutes",
         "it was agreed",
+        "secretar",
+        "treasurer",
+        "chairman",
+        "board meeting",
+        "committee meeting",
+        "matters arising",
+        "quorum",
+        "unanim",
     }
 )
 _ADVERBS = (
@@ -93,7 +101,7 @@ class Assembly:
 
     @property
     def may_be_casual(self) -> bool:
-        """Whether tasks and decisions may be worded like "Jo books the room"."""
+        """Whether decisions may be worded like "We use Teams from now on"."""
         return self.has_only_everyday_signs or not self.is_formal
 
     def is_other_body(self, sentence: str) -> bool:

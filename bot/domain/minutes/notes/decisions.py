@@ -48,7 +48,7 @@ _EMPTY_ITEM = r"^[^:]*(?:vote|motion|resolution)s: none"
 _UNSETTLED = f"{vote_words.VOTE_PUT_OFF}|{vote_words.NO_MAJORITY}"
 _DECLARED = f"{vote_words.PASSED}|{vote_words.ALL_IN_FAVOUR}"
 _ONLY_THE_MEETING = r"^the (?:group|team) (?:reviewed|discussed|met)(?!.* with )"
-_OWN_WORDS = r"^(?:\w+ ){0,3}we|^also agreed"
+_OWN_WORDS = "we|^also agreed"
 _AMOUNT = re.compile(r"(?:[£$€] ?[\d,.]*\d|\d[.,]\d\d|\d ?€)$")
 _LACKS_SUBJECT = (
     r"^we (?:(?:approved|adopted) (?:it|them)|(?:agreed|decided) that (?:they|s?he))"

@@ -28,6 +28,7 @@ from bot.domain.minutes.notes.margins import with_margin_restored
 from bot.domain.minutes.notes.models import Attendee, ParsedNotes, TextKind
 from bot.domain.minutes.notes.participants import attendance_reports
 from bot.domain.minutes.notes.participants.attendance import read_attendance
+from bot.domain.minutes.notes.participants.unlabelled import with_attendance_label
 from bot.domain.minutes.notes.people import NameRecogniser
 from bot.domain.minutes.notes.prose import split_statements
 from bot.domain.minutes.notes.round_table import with_speakers
@@ -36,6 +37,7 @@ from bot.domain.minutes.notes.template import places
 from bot.domain.minutes.notes.template.filled_in import FilledInReader, written_text
 from bot.domain.minutes.notes.template.places import Place
 from bot.domain.minutes.notes.vocabulary import pattern
+from bot.domain.minutes.notes.written_names import without_at_signs
 
 _MEETING = re.compile(r"\bM-0*(\d{1,6})\b")
 _APOLOGIES_WITHOUT_COLON = re.compile(r"[.;] (?:Apologies|Apols)(?= [A-Z])")
@@ -192,6 +194,8 @@ def _parse(
     message: MailMessage, *, held_on: date, group: OwnerIndex | None, is_day_known: bool
 ) -> ParsedNotes:
     body = _MET_WITH.sub(r"\1. Present were ", message.body)
+    if group:
+        body = without_at_signs(body, lambda name: group.resolve(name).owner)
     body = _PRESENT_WITHOUT_COLON.sub(partial(_with_colon, group=group), body, count=1)
     lines = read_lines(_APOLOGIES_WITHOUT_COLON.sub(r"\g<0>:", body))
     # A memo's date is the meeting's, but one with a time is when an email was sent.
@@ -200,6 +204,9 @@ def _parse(
         if value:
             lines.insert(0, NotesLine(text=f"{label}: {value}", label=label))
     present, absent = read_attendance(list(with_sections(lines)), message.sender)
+    if group and not present:
+        lines = with_attendance_label(lines, group)
+        present, absent = read_attendance(list(with_sections(lines)), message.sender)
     if present and _shows_presence(message, present + absent):
         present += (Attendee(message.sender),)
     stated_on = meeting_date(lines, held_on)

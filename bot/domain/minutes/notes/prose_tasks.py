@@ -81,7 +81,9 @@ class ProseTaskCollector:
 
     @property
     def _is_casual(self) -> bool:
-        return self._assembly.may_be_casual and not self._assembly.speaks_german
+        """Whether to read "Jo books the room"; that a member is named is a safeguard."""
+        may_be_casual = self._assembly.may_be_casual or self._reader.people.has_group
+        return may_be_casual and not self._assembly.speaks_german
 
     def assigned(self, listed: Sequence[ProposedAction]) -> list[ProposedAction]:
         """Return the firm tasks, unticked if a ``listed`` action may repeat them."""

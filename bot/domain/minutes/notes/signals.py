@@ -54,8 +54,8 @@ _FROM_NOW = "from now(?: on)?"
 # "Now responsible for marketing" is about something else.
 _OF_THIS = r"(?! (?:for|of) (?!it\b|this\b|the ))"
 NEW_OWNER = any_of(rf"""now {_IN_CHARGE}{_OF_THIS}, (?<!a )new owner,
-    {_FROM_NOW},? \w+ is {_IN_CHARGE}{_OF_THIS},
-    (?:{_IN_CHARGE}|is with \w+) {_FROM_NOW},
+    {_FROM_NOW},? \w+(?: \w+)? is {_IN_CHARGE}{_OF_THIS},
+    (?:{_IN_CHARGE}|is with \w+(?: \w+)?) {_FROM_NOW},
     now \w+.s (?:job|task|responsibility), (?<=: )now with,
     (?:transferred|delegated|(?<=: )assigned) to(?! the | an? ),
     replaces \w+ (?:for|on), looks? after (?:it|this)""")
@@ -66,7 +66,7 @@ TAKEOVER = any_of(r"""(?:tak\w+|took|hand\w*) (?:\w+ ){0,3}?over, reassigned,
     (?:do|finish|complete|handle|take|see)(?:e?s)?
     (?:it|this|that)(?! is| was| as| off the),
     taking (?:it|this), mov\w+ (?:it |this )?from,
-    (?:pass\w*|gives?|goes|hands?) (?:it |this |from \w+ )(?:on |over )?to,
+    (?:pass\w*|gives?|goes|hands?) (?:it |this |from \w+ (?:\w+ )?)(?:on |over )?to,
     (?:passes|(?:^|(?<=[-\d.:] )|(?<=so it ))goes|handed) to""")
 # Only a takeover rules out a decision or a new task: a new owner may be either.
 HANDOVER = f"(?:{TAKEOVER}|{NEW_OWNER})"
