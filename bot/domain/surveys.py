@@ -12,6 +12,7 @@ from datetime import date, datetime, timedelta
 from typing import Annotated
 
 from bot.domain.common import dates
+from bot.domain.common.capitals import CAPITAL
 from bot.domain.common.dates import DateContext, ExactDate
 from bot.domain.common.deadlines import local_deadline
 from bot.domain.common.errors import InvalidTransitionError
@@ -50,7 +51,7 @@ _UNTIL = re.compile(
 NAMED = "named"
 PRACTICES = "practices"
 QUESTION = "question"
-_NAME = r"[A-ZÀ-Þ][\w-]+(?: [A-ZÀ-Þ][\w-]+){,2}"
+_NAME = rf"{CAPITAL}[\w-]+(?: {CAPITAL}[\w-]+){{,2}}"
 # After any other word, the first name may be only the end of a longer choice.
 _NAMES = re.compile(
     rf"(?:^|(?<=[:,?] )|(?<= in )|(?<= to )){_NAME}(?:, (?:in |to )?{_NAME}){{,8}}"

@@ -3,6 +3,7 @@
 import re
 
 from bot.domain.actions.drafts import MAX_TITLE
+from bot.domain.common.capitals import CAPITALISED
 from bot.intents.long_requests import without_letter_form
 from bot.intents.slots import REFERENCE
 
@@ -14,7 +15,7 @@ _HEADING = re.compile(
     r"(?:actions|action items|tasks)(?:,? please)?:\s*"
 )
 _BULLET = re.compile(r"(?m)^ *(?:[-*•] |\d\d?[.)] )")
-_OWNER = r"(?:<@[^>]+>|(?!(?:It|This|That|They|She|He) )[A-ZÀ-Þ]\w+)"
+_OWNER = rf"(?:<@[^>]+>|(?!(?:It|This|That|They|She|He) ){CAPITALISED})"
 _WILL = r"(?:to|will|should) (?!all\b)[a-z]"
 _ASSIGNMENT = rf"{_OWNER} (?:{_WILL}|[a-z]+[^s ]s [a-z])"
 # Without a date before it, "and Piet to…" or ", Word files…" belongs to the first task.

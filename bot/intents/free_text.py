@@ -2,6 +2,7 @@
 
 import re
 
+from bot.domain.common.capitals import CAPITAL, CAPITALISED
 from bot.intents import classifier, slots
 from bot.intents.catalogue import Intent
 from bot.intents.vote_requests import CLOSING_REQUEST, VOTE_COUNT, find_proposal
@@ -62,7 +63,8 @@ _AGENDA_WITH_COLON = re.compile(
 )
 # "Her project" makes no sense without the speaker.
 _PRESENTATION = re.compile(
-    r"(?:Can|Could) (?P<speaker>[A-ZÀ-Þ]\w+) present (?P<topic>(?:his|her) [^\d,.?]+?)"
+    rf"(?:Can|Could) (?P<speaker>{CAPITALISED}) present "
+    r"(?P<topic>(?:his|her) [^\d,.?]+?)"
     rf" (?:in (?:{'|'.join(slots.MONTHS)})|next time|at the \w+ meeting)\b"
 )
 # "… on telecare" belongs to a topic, but "… on the agenda" and "… on 9.3." don't.
@@ -73,7 +75,7 @@ _REST_OF_TOPIC = re.compile(
 # These continue a statement even if all their words are common in requests.
 _NEXT_CLAUSE = re.compile(r", (?:not|(?:add|put|send) it (?:on|to|in) the) ")
 _END_OF_STATEMENT = re.compile(rf"(?i){CLOSING_REQUEST}|[.?!](?: |$)")
-_REST_OF_NAME = re.compile(r"(?: [A-ZÀ-Þ][\w-]*)*")
+_REST_OF_NAME = re.compile(rf"(?: {CAPITAL}[\w-]*)*")
 _QUOTED = re.compile(r'["“„«] ?([^"“”«»]+?) ?["”“»]')
 _PREPOSITION = re.compile(r"^(?:about|sobre|sur|über|de(?:i|l|gli|ll[aeo])|su[il]) ")
 # Search ignores only English articles, and would look for these.

@@ -2,12 +2,14 @@
 
 import re
 
+from bot.domain.common.capitals import CAPITALISED
+
 MAX_LENGTH = 300
 _GREETING = r"(?:hi|hello|hey|dear|good (?:morning|afternoon|evening))\b"
 _GREETING_LINE = re.compile(rf"(?i)\A{_GREETING}(?: convenor| there)?[,.!]? *\n+")
 _SIGN_OFF = re.compile(
     r"\n(?i:(?:many )?thanks|thank you|best(?: wishes)?|(?:kind |best )?regards|cheers)"
-    r"[,.!]?(?:\s{1,3}[A-ZÀ-Þ]\w+(?: [A-ZÀ-Þ]\w+)?)?\Z"
+    rf"[,.!]?(?:\s{{1,3}}{CAPITALISED}(?: {CAPITALISED})?)?\Z"
 )
 _COURTESY = (
     rf"(?:{_GREETING}[^,.!]{{0,20}}[,.!] "

@@ -7,6 +7,7 @@ from itertools import pairwise
 
 from dateutil.relativedelta import relativedelta
 
+from bot.domain.common.capitals import CAPITAL
 from bot.domain.common.places.languages import LANGUAGES
 from bot.domain.meetings import Meeting
 from bot.domain.scheduling.typed_details import PLATFORM
@@ -31,7 +32,7 @@ _TARGET = re.compile(r"\b(?:to|until|auf|au|al?|naar|na|para)(?: (?:den|el|the))
 _CONJUNCTION = re.compile(r",? (?:and|n?or|&|but not) (?:[io]n )?")
 _NEW_PLACE = re.compile(
     rf"{MEETING} (?:is|will be|takes place|will take place)(?: now| held)? "
-    r"(?:(?:in person,? )?(?P<place>in (?P<town>[A-ZÀ-Þ][\w-]+)[^.?]*)|online)[.!]?"
+    rf"(?:(?:in person,? )?(?P<place>in (?P<town>{CAPITAL}[\w-]+)[^.?]*)|online)[.!]?"
 )
 # As in "move it to the week after".
 _NEIGHBOURING_PERIOD = re.compile(

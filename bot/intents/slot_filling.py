@@ -5,6 +5,7 @@ from dataclasses import replace
 
 from bot.domain.actions.numbers import listed_numbers, may_continue
 from bot.domain.common import folding
+from bot.domain.common.capitals import CAPITALISED
 from bot.domain.common.text import MENTION
 from bot.domain.whitepaper.sections import comment_after_name, is_whole_paper
 from bot.intents import slots
@@ -53,7 +54,7 @@ _LEAVER = re.compile(r"(?<=remove )\w+|\w+(?= (?:\w+ )?(?:left|leaves|is leaving
 # A colleague who hasn't joined has a name that the group doesn't know.
 _ABSENTEE = re.compile(
     r"(?!(?:We|Sorry|Apologies|Still|Just|Also|Maybe|No|\w+(?:[^il]|al)ly|\w+day) )"
-    r"[A-ZÀ-Þ]\w+ (?:can.?t|cannot|won.t|will not) (?:come|attend|join|make it)\b"
+    rf"{CAPITALISED} (?:can.?t|cannot|won.t|will not) (?:come|attend|join|make it)\b"
 )
 _ONLY_FOR_ONESELF = ("/sig pause", "/sig leave")
 # If the request names a cluster, these become its contacts or its profile.

@@ -189,3 +189,16 @@ def test_lone_name_in_a_pdf_table_keeps_its_column():
 def test_text_that_is_only_named_like_a_document_is_refused(name, data):
     with pytest.raises(InvalidInputError, match="despite its name"):
         read_text(name, data)
+
+
+@pytest.mark.parametrize("mark", [")", "."])
+def test_lettered_items_in_a_pdf_stay_apart(mark):
+    lines = [
+        f"a{mark} Survey - Anna has sent it",
+        f"b{mark} Flyer - Piet needs until March",
+        "Anna - ask the bank about the loan for the fair",
+        "Piet - order the signs for the stand at the fair",
+    ]
+    source = "\n\n".join(f'#"{line}"' for line in lines)
+
+    assert read_text("minutes.pdf", pdf(source)).split("\n\n") == lines

@@ -12,6 +12,7 @@ from bot.domain.common.files.documents import TextBlock, row
 from bot.domain.practices.extraction.covers import ends_title
 
 _NUMBERED = re.compile(r"\d{1,2}[.)][\d.]*+\s")
+_LETTERED = re.compile(r"[a-h][.)] [A-Z]|[a-h]\) ")
 _LABEL = re.compile(r"[^\W\d][^:.,]{1,30}:\s")
 _DEFAULT_LEADING = 1.2
 _MAX_LEADING = 2.4
@@ -84,9 +85,14 @@ def _groups(lines: Sequence[Line], body_size: float) -> list[list[Line]]:
 
 def _leading(lines: Sequence[Line]) -> float:
     """Measure the normal line spacing from lines that wrap mid-sentence."""
-    steps = [_step(a, b) for a, b in pairwise(lines) if b.text[0].islower()]
+    steps = [_step(a, b) for a, b in pairwise(lines) if _is_mid_sentence(b)]
     usual = [step for step in steps if 1 <= step <= _MAX_LEADING]
     return median(usual) if usual else _DEFAULT_LEADING
+
+
+def _is_mid_sentence(line: Line) -> bool:
+    """Whether a line begins in lower case, and not with an item's letter."""
+    return line.text[0].islower() and not _LETTERED.match(line.text)
 
 
 def _step(above: Line, line: Line) -> float:
@@ -116,11 +122,12 @@ def _continues(
     is_near = 0 < step <= leading * _PARAGRAPH_GAP and last.box.shares_column(line.box)
     is_open = not last.text.endswith((".", "!", "?", ":"))
     is_full = _is_full(last, line, nearby)
-    if is_open and line.text[0].islower():
+    if is_open and _is_mid_sentence(line):
         is_next_column = step <= 0 and is_full and last.is_bold == line.is_bold
         if is_near or is_next_column:
             return True
-    if not is_near or _NUMBERED.match(line.text) or _LABEL.match(line.text):
+    is_item = _NUMBERED.match(line.text) or _LETTERED.match(line.text)
+    if not is_near or is_item or _LABEL.match(line.text):
         return False
     if len(group) == 1 and last.is_bold != line.is_bold:
         return False

@@ -30,8 +30,8 @@ _AMBIGUOUS = re.compile(
     re.IGNORECASE,
 )
 _DAY_AND_MONTH = re.compile(
-    r"(?<= \d\d)\. (?:Januar|Jänner|Feb|März|Apr|Ma[iy]\b|Ju[nl][eiy]\b|March|Aug|Sep"
-    r"|O[ck]t|Nov|De[cz](?:ember|\b))"
+    r"(?:(?<=[ (]\d)|(?<=[ (]\d\d))\. (?:Januar|Jänner|Feb|März|Apr"
+    r"|Ma[iy]\b|Ju[nl][eiy]\b|Mar(?:ch)?\b|Aug|Sep|O[ck]t|Nov|De[cz](?:ember|\b))"
 )
 # Too long to be an abbreviation.
 _WHOLE_WORD = re.compile(r"[^\W\d]{6}\Z")

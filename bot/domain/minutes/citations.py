@@ -5,6 +5,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 
 from bot.domain.actions.numbers import listed_numbers
+from bot.domain.common.capitals import CAPITAL
 from bot.domain.minutes.completion import states_progress, subject_of
 from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.people import strip_edges
@@ -16,7 +17,9 @@ _NUMBER = re.compile(
     rf"|^A\d+(?=:| - | (?:is|still|ok|{vocabulary.DONE}|{vocabulary.CANCELLED})\b)"
 )
 _SET_OFF = re.compile(r"$|[:.,;]| [^\w\s]")
-_OWNER_AND_DATE = re.compile(r" \(([A-ZÀ-Þ][\w /&]{1,40}|\d+ owners)(?:, [^(),]+)?\)")
+_OWNER_AND_DATE = re.compile(
+    rf" \(({CAPITAL}[\w /&]{{1,40}}|\d+ owners)(?:, [^(),]+)?\)"
+)
 _SUBJECT = r"\w[\w-]*(?: \w[\w-]*){0,3}?"
 _SEVERAL_SUBJECTS = re.compile(
     rf"(?:Both )?((?:{_SUBJECT}, ){{0,5}}{_SUBJECT} and {_SUBJECT})"

@@ -22,7 +22,9 @@ _NO_DEADLINE = re.compile(
 )
 _UNTIL_NEXT_MEETING = "(?:to|until|till|by|before) (?:the )?next (?:meeting|time|call)"
 _SPACED_DATE = re.compile(r"\b(\d\d?\.) (\d\d?\.)")
-_GIVER = re.compile(r"\bover (?:\w+ ){,5}?from (\w+)|(\w+) (?:will hand|hands|handed) ")
+_GIVER = re.compile(
+    r"\bover (?:\w+ ){,5}?from ([\w-]+)|\b([\w-]+) (?:will hand|hands|handed) "
+)
 _MAX_WORDS = 60
 _SHORT_WORD = 3
 _MAX_DATE_WORDS = 4

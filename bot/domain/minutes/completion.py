@@ -11,6 +11,7 @@ from bot.domain.minutes.notes.prose import split_statements
 from bot.domain.minutes.notes.vocabulary import mentions
 from bot.domain.minutes.task_results import (
     FINISHED,
+    HAS_SEVERAL,
     is_refused,
     results_of,
     states_drop,
@@ -47,7 +48,11 @@ _QUANTITY = re.compile(
     r"(?= [a-z])(?! day| week| month| eur)"
 )
 _COUNT = rf"\d|{vocabulary.FEW}"
-_FRACTION = rf"so far|\d+(?= ?%)|({_COUNT}) (?:out )?of (?:the )?(?!\1)(?:{_COUNT})"
+_FRACTION = (
+    rf"so far|\d+(?= ?%)|({_COUNT}) (?:out )?of (?:the )?(?!\1)(?:{_COUNT})"
+    rf"|(?:{_COUNT}) (?:is |are )?(?:still )?missing"
+    "|waiting for (?:another|an? (?:second|third|fourth)|the last|one more)"
+)
 _IN_PLACE = any_of(r"""in(?! on| the middle| touch| contact| charge), out, up, through,
     available, working(?! on), there(?=\W*$)""")
 _OUTCOME = any_of(rf"""{signals.PAST}, {vocabulary.DONE}, ready, live, online, ok,
@@ -55,7 +60,8 @@ _OUTCOME = any_of(rf"""{signals.PAST}, {vocabulary.DONE}, ready, live, online, o
     ha(?:s|ve) (?:now |them )?all, final(?![ -]\w),
     (?:is|are|been) (?:now |all |finally |already )?{_IN_PLACE}""")
 # These finish some kinds of task, and say nothing about any other.
-_POSSIBLE_RESULT = r"we (?:now )?have an? \w+(?= for |:|\W*$)|(?:was|been) in touch"
+_POSSIBLE_RESULT = any_of(rf"""we (?:now )?have an? \w+(?= for |:|\W*$),
+    (?:was|been) in touch, up to date, exists, {HAS_SEVERAL}""")
 _UNFINISHED = any_of(rf"""{signals.CHANGE}, (?<!the ){vocabulary.OPEN}(?<!new),
     rest, out of time, on hold, \d\d? ?% (?:ready|{FINISHED}),
     (?:is|are|still|just|only) missing, missing (?:is|are),

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from itertools import islice, takewhile
 
+from bot.domain.common.capitals import CAPITAL, CAPITALISED, NAME_OR_INITIAL
 from bot.domain.minutes.citations import Citation, cites_number, find_citation
 from bot.domain.minutes.completion import is_unfinished, states_progress
 from bot.domain.minutes.drafts import NotesItem
@@ -39,10 +40,10 @@ _OBJECT = re.compile(r"\w+ (?:the|an?|her|his|our) (?!rest|other|remain|last|mis
 _NEXT_SUBJECT = re.compile(
     r"(?<=,) (?=(?:the )?(?!it |they |this |which |that |but |and )[a-z][\w-]+"
     r" (?:is|are|was|were|went|came|slips?) |no news )|"
-    r"(?<=,) (?=and the |(?:and|but|while) [A-ZÀ-Þ]\w)"
+    rf"(?<=,) (?=and the |(?:and|but|while) {CAPITAL}\w)"
     r"| (?=and the \w+(?: \w+){0,3} (?:is|are|ha(?:s|ve)) )"
     r"| (?=(?:and|so) (?:we|the group|the team) (?:agreed|decided|approved|chose) )"
-    rf"| (?=(?:and|but|while) (?:[A-ZÀ-Þ]\w+ ){{1,2}}"
+    rf"| (?=(?:and|but|while) (?:{CAPITALISED} ){{1,2}}"
     rf"(?:has|is|still|{signals.PAST})\b)"
 )
 _NEXT_NUMBER = re.compile(
@@ -55,7 +56,7 @@ _NO_SUBJECT = re.compile(
     rf"(?i)\b(?:{'|'.join(month_name[1:])}|next meeting"
     rf"|\w|not?|all|new|until|till|before|after|\d+|{FEW})\b"
 )
-_NAME = re.compile(r"\b(?:[A-ZÀ-Þ]\w*|m[ey])\b")
+_NAME = re.compile(rf"\b(?:{NAME_OR_INITIAL}|m[ey])\b")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False)

@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from itertools import pairwise, takewhile
 
+from bot.domain.common.capitals import CAPITAL
 from bot.domain.minutes.approvals import Approval, only_approves_minutes
 from bot.domain.minutes.completion import (
     Progress,
@@ -22,7 +23,7 @@ from bot.domain.minutes.notes.written_names import without_at_signs, without_sur
 from bot.domain.minutes.report_items import continues_task, verb_of
 from bot.domain.minutes.report_matching import assign, evidence_for
 from bot.domain.minutes.report_passages import Passage, Sentence, read_passages
-from bot.domain.minutes.summaries import finished_by_summary
+from bot.domain.minutes.summaries import finished_by_summary, is_summary_of_topic
 from bot.domain.minutes.task_words import stems
 
 _APPROVED = "approved|adopted|accepted|confirmed|agreed|ok"
@@ -35,8 +36,8 @@ _CONVINCING = 3
 _UNDER_WAY = "still working on (?:it|this)|in progress|not (?:yet )?started"
 _FOR_ALL = {Progress.OPEN, Progress.PROBABLY_DROPPED}
 _PROBABLE = {Progress.PROBABLY_DONE, Progress.PROBABLY_DROPPED}
-_POSSESSIVE = re.compile(r"(\w+)['\u2019]s ")
-_OWNER_IN_LABEL = re.compile(r" \(([A-ZÀ-Þ][\w ]{1,40})\)(?=:| - )")
+_POSSESSIVE = re.compile(r"([\w-]+)['\u2019]s ")
+_OWNER_IN_LABEL = re.compile(rf" \(({CAPITAL}[\w -]{{1,40}})\)(?=:| - )")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -100,7 +101,8 @@ def find_reports(
     """
     text = without_at_signs(text, key_of)
     passages = read_passages(text, actions, items, key_of, reads_numbers=reads_numbers)
-    found = assign(passages, actions)
+    single = [each for each in passages if not is_summary_of_topic(each[0].text)]
+    found = assign(single, actions)
     starts = [passage[0] for _, passage in found]
     for action, (first, *rest) in found:
         own = [first, *takewhile(lambda each: each not in starts, rest)]

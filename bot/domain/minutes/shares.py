@@ -4,6 +4,7 @@ import re
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 
+from bot.domain.common.capitals import CAPITAL
 from bot.domain.minutes.citations import cited_numbers, cites_number
 from bot.domain.minutes.completion import Progress, is_unfinished
 from bot.domain.minutes.corrections import action_values
@@ -14,7 +15,7 @@ from bot.domain.minutes.notes.vocabulary import mentions
 from bot.domain.minutes.reports import Report
 from bot.domain.minutes.task_results import results_of
 
-_NAME = r"(?:[A-ZÀ-Þ][\w-]*(?: [A-ZÀ-Þ][\w-]*){0,3}|me\b)"
+_NAME = rf"(?:{CAPITAL}[\w-]*(?: {CAPITAL}[\w-]*){{0,3}}|me\b)"
 _AND = r",? and |, | & "
 _NAMES = rf"\b({_NAME}(?:(?:{_AND}){_NAME}){{0,15}})"
 _AUXILIARIES = r"(?: (?:ha(?:s|ve)|is|are|already|now|both|also|all|finally)){0,3}"

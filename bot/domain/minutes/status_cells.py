@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from bot.domain.actions import ALL_CLUSTERS
 from bot.domain.actions.numbers import listed_numbers
+from bot.domain.common.capitals import CAPITAL
 from bot.domain.group.owners import OwnerIndex
 from bot.domain.minutes.answers import Question
 from bot.domain.minutes.completion import Progress, is_unfinished, progress_of
@@ -22,7 +23,7 @@ _SOME = (
 _PENDING = rf"not|ongoing|in progress|yet|still|waiting|follows|to follow|{CHANGE}"
 _PARTIAL = r"^(?:part(?:ly|ially)|half|nearly|almost) \w+|\w+ to go"
 _RESULT = r"\w\w+ed|sent|made|held|met|got|paid|found|written|ready|online|ok|yes"
-_NAMES_AFTER_STATUS = re.compile(r"\w+(?: by| for)?\W+(?!All\b)[A-ZÀ-Þ]")
+_NAMES_AFTER_STATUS = re.compile(rf"\w+(?: by| for)?\W+(?!All\b){CAPITAL}")
 _DONE_EXCEPT = re.compile(r"(?i)done,? (?:(?:by |for )?all )?except (?:for )?([^?]+)")
 _COUNT = re.compile(r"\d+ ?%|\d+ (?:out )?of (?:the )?\d+|\d+ \w+ so far")
 _NAME = re.compile(r"[^\W\d][\w-]+")

@@ -41,6 +41,7 @@ _REVIEW_LABEL = re.compile(
     r"|(?:review of |open |old |previous |last \w+.s )?action(?:s| points| items)"
     r"(?: from [\w ]{1,20})?)(?::| -) "
 )
+_REFERS_TO_THEM = "they|them|both|it|but|however|only|except"
 _NEXT_LIST = re.compile(r"\w+(?: \w+)?: ")
 _REGARDING = re.compile(r"(?:^|(?<=\. ))Re:? (\w)(?=\w*(?: \w+){0,2}: )")
 _ROW_NUMBER = re.compile(r"(?:A-)?[\d.]+")
@@ -57,12 +58,16 @@ def report_lines(
     ``titles`` are those of the open actions, and ``key_of`` finds a member by name.
     """
     status = ""
+    heading = None
     lines = _with_details([*_read(text)], titles, key_of)
     for previous, line in pairwise(chain([_NO_LINE], lines)):
         if _starts_list(line, is_in_list=bool(status)):
+            may_be_remark = previous.is_bullet and not status
+            heading = None if may_be_remark else line
             status = line.text.removesuffix(":")
             continue
-        if _ends_list(line, previous):
+        is_first_entry = line.is_bullet and previous is heading
+        if _ends_list(line, previous) and not is_first_entry:
             status = ""
         if line.cells:
             yield from _row_report(line.cells)
@@ -71,7 +76,7 @@ def report_lines(
         elif status:
             subjects = _subjects(line.text, titles) or [line.text]
             yield from (_with_status(each, status) for each in subjects)
-        elif shared := _shared_status(line.text, titles):
+        elif shared := _shared_status(line.text, "", titles):
             yield from shared
         else:
             yield from _split_lists(line.text, titles, key_of)
@@ -212,11 +217,13 @@ def _names_any(phrase: str, titles: Sequence[str]) -> bool:
     return any(is_subject_of(phrase, title) for title in titles)
 
 
-def _shared_status(line: str, titles: Sequence[str]) -> list[str]:
-    """Return a report for each subject of "Survey and flyer are done"."""
-    match = _SHARED_STATUS.fullmatch(line)
+def _shared_status(text: str, following: str, titles: Sequence[str]) -> list[str]:
+    """Split "Survey and flyer are done", unless the next sentence is about them."""
+    match = _SHARED_STATUS.fullmatch(text)
     subjects = _subjects(match["subjects"], titles) if match else []
     if match is None or not subjects[1:]:
+        return []
+    if mentions(_REFERS_TO_THEM, following) or stems(following) & stems(text):
         return []
     if match["status"] == "in":  # unlike "done", it says nothing without its verb
         return [f"{each} is in" for each in subjects]
@@ -237,7 +244,9 @@ def _split_lists(
     """Yield a line for each entry of a paragraph's lists, and the text between them."""
     sentences = split_statements(line)
     lists = [
-        _terse_entries(each, titles, key_of) or _entries(each, following)
+        _terse_entries(each, titles, key_of)
+        or _entries(each, following)
+        or _shared_status(each, following, titles)
         for each, following in pairwise([*sentences, ""])
     ]
     if not any(lists):

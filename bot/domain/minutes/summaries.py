@@ -19,7 +19,8 @@ _EVERYTHING = f"(?:all|everything)(?:{_SINCE})? (?:is |are )?{FINISHED}"
 _EXCEPT = r"(?:except(?: for)?|apart from|only(?=.* (?:open|missing)\W*$))"
 _ALL_DONE = re.compile(
     r"(?i)(?:(?:[\w ]+: )?"
-    r"(?:(?:all (?:the )?|(?:all |both )?(?:of )?(?:(?P<my>my)|(?P<of>\w+)['\u2019]s) )"
+    r"(?:(?:all (?:the )?(?:(?P<topic>\w+) )??"
+    r"|(?:all |both )?(?:of )?(?:(?P<my>my)|(?P<of>\w+)['\u2019]s) )"
     rf"{_ACTIONS}(?: are| were| have been)?(?: all| both)? {FINISHED}"
     rf"|(?P<by>\w+) (?:ha(?:s|ve) )?{FINISHED} (?:all|both) (?:of )?"
     rf"(?:his|her|my) {_ACTIONS})"
@@ -33,6 +34,12 @@ _NEXT_EXCEPTION = re.compile(",? and |, ")
 def is_summary(sentence: str) -> bool:
     """Whether a sentence is like "All actions from last time are done"."""
     return bool(_ALL_DONE.fullmatch(sentence))
+
+
+def is_summary_of_topic(sentence: str) -> bool:
+    """Whether a sentence is like "All workshop tasks are done"."""
+    summary = _ALL_DONE.fullmatch(sentence)
+    return bool(summary and summary["topic"])
 
 
 def finished_by_summary(
@@ -73,8 +80,10 @@ def _exceptions(summary: re.Match[str]) -> list[str]:
 def _covers(
     summary: re.Match[str], action: NotesItem, key_of: Callable[[str], str]
 ) -> bool:
-    """Whether a summary is about everyone's actions, or those of this one's owner."""
+    """Whether a summary is about all actions, or this one's topic or owner."""
     if any(is_subject_of(each, action.outcome.text) for each in _exceptions(summary)):
+        return False
+    if summary["topic"] and not is_subject_of(summary["topic"], action.outcome.text):
         return False
     names = filter(None, summary.group("my", "of", "by"))
     return all(action.outcome.owners == (key_of(name),) for name in names)

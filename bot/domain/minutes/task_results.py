@@ -4,6 +4,7 @@ import re
 from calendar import month_abbr
 from collections.abc import Iterator, Sequence
 
+from bot.domain.common.capitals import CAPITAL, NAME_OR_INITIAL
 from bot.domain.minutes.notes import signals, vocabulary
 from bot.domain.minutes.notes.people import is_usual_topic, starts_with_verb
 from bot.domain.minutes.notes.phrases import any_of, set_of
@@ -27,13 +28,15 @@ _PUBLISHED = any_of(f"published, live, online, uploaded, posted, {_IS}up(?! to| 
 _SENT = any_of(rf"""sent, circulated, distributed, shared, submitted, e?mailed,
     (?:went|gone) (?:out|round|around|off|in), {_IS}out(?! of| for)""")
 _WE_HAVE = "(?:(?<=we )|(?<=we now ))have(?= an? )"
+HAS_SEVERAL = "ha(?:s|ve)(?= (?:two|three|four|[2-4]) )"
 _COLLECTS = "get collect gather obtain request"
 _PRODUCED = f"{_COMPLETED}|ready|written|{_PUBLISHED}|{_SENT}|{_RECEIVED}"
 # By a task's verb, what else shows that it is done. A finished text is not yet sent.
 _RESULTS = {
     "write draft prepare make create set build design compile produce draw put take": (
-        _PRODUCED
+        f"{_PRODUCED}|exists"
     ),
+    "update refresh": f"{_COMPLETED}|up to date",
     "complete finish finalise finalize": (
         rf"{_COMPLETED}|ready|final(?! \w)|{_PUBLISHED}"
     ),
@@ -43,7 +46,7 @@ _RESULTS = {
     "publish upload post": f"{_PUBLISHED}|launched|{_IS}out",
     "launch": f"{_PUBLISHED}|{_SENT}",
     "open": f"{_COMPLETED}|{_PUBLISHED}|{_IS}open",
-    _COLLECTS: f"{_COMPLETED}|got|collected|{_RECEIVED}",
+    _COLLECTS: f"{_COMPLETED}|got|collected|{_RECEIVED}|{HAS_SEVERAL}",
     "book reserve secure fix schedule arrange confirm find": (
         f"{_COMPLETED}|booked|reserved|secured|confirmed|fixed|arranged|{_WE_HAVE}"
     ),
@@ -104,7 +107,7 @@ _BREAK = re.compile(
 )
 _FINISHED_AFTER_LABEL = re.compile(rf"(?i)(?::| -) (?:{_COMPLETED})")
 _HANDS_IN = "(?:shared|presented|showed|sent|circulated) the (?:finished|completed)"
-_NAME = re.compile(r"[A-ZÀ-Þ]\w*(?: +[A-ZÀ-Þ]\w*)?")
+_NAME = re.compile(rf"{NAME_OR_INITIAL}(?: +{NAME_OR_INITIAL})?")
 _PRONOUNS = re.compile(
     r"(?i)\b(?:I|me|we|s?he|they|it|them|this|that|my|all(?: \d+(?= *$))?|and|the"
     r"|(?:two|three|four|[2-4])(?= quotes| offers))\b"
@@ -177,7 +180,7 @@ def _is_only_a_stage(sentence: str, task: str) -> bool:
     if first_step & stems(sentence):
         return True
     if _verb_of(task) in set_of(_COLLECTS):
-        return bool(re.search(r" from [A-ZÀ-Þ]", sentence))
+        return bool(re.search(rf" from {CAPITAL}", sentence))
     return mentions(_FOR_COMMENTS, sentence) and not mentions("draft", task)
 
 

@@ -3,6 +3,7 @@
 import re
 from collections import defaultdict
 
+from bot.domain.common.capitals import CAPITALISED
 from bot.domain.minutes.notes.duplicates import keywords
 from bot.domain.minutes.notes.people import starts_with_verb
 from bot.domain.minutes.notes.vocabulary import FILLERS, mentions
@@ -19,7 +20,7 @@ _NAMED_PART = re.compile(
     rf"(?i)\b(?:the|an?|our|his|her) (?:\w+ )??(\w+) ({_PART})\b"
     rf"|\b({_PART}) (?:on (?:the )?([^\W\d]+)|(\d)\b(?![./]\d))"
 )
-_PAIR = re.compile(rf"{PREPOSITION.pattern}([A-ZÀ-Þ]\w+) and ([A-ZÀ-Þ]\w+)")
+_PAIR = re.compile(rf"{PREPOSITION.pattern}({CAPITALISED}) and ({CAPITALISED})")
 _NO_NAME = (
     r"^(?:first|next|last|new|short|long|whole|full|final|draft|own|joint"
     r"|second|third|\w+ed)$"

@@ -223,3 +223,95 @@ def test_subject_ends_before_a_reason(group):
     text = "We need the banner because time is short. Piet prints it."
 
     assert offers(group, text) == ["Piet: Print it (banner)"]
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        (
+            "Anna merges the comments and sends them to everyone by 1 March.",
+            "Anna: Merge the comments and send them to everyone 1/3",
+        ),
+        (
+            "Anna reads the call, checks our eligibility and tells us the result.",
+            "Anna: Read the call, check our eligibility and tell us the result",
+        ),
+        (
+            "Actions\n- Anna reads the call and writes a summary",
+            "Anna: Read the call and write a summary",
+        ),
+        ("Anna prints the slides and notes.", "Anna: Print the slides and notes"),
+        (
+            "Anna prints the slides and notes the day before.",
+            "Anna: Print the slides and notes the day before",
+        ),
+    ],
+)
+def test_every_verb_of_a_task_becomes_an_instruction(group, text, expected):
+    assert offers(group, text) == [expected]
+
+
+@pytest.mark.parametrize(
+    ("title", "text", "is_done"),
+    [
+        ("Update the map", "The map is now up to date.", True),
+        ("Update the map", "The map is not up to date.", False),
+        ("Print the map", "The map is up to date.", False),
+        ("Set up a shared folder", "The shared folder exists now.", True),
+        ("Clean up the shared folder", "The shared folder exists.", False),
+        ("Get two catering offers", "Piet has two catering offers.", True),
+        ("Get three catering offers", "Piet has two catering offers.", False),
+        ("Get the offers", "Piet has two offers, one is missing.", False),
+        ("Get the offers", "Piet has two offers, waiting for a third.", False),
+        ("Compare two catering offers", "Piet has two catering offers.", False),
+    ],
+)
+def test_a_state_finishes_only_the_task_that_leads_to_it(
+    database, title, text, is_done
+):
+    found = offers(with_open(database, f"{title} | Piet"), text)
+
+    assert found == ([f"Done: {title}"] if is_done else [])
+
+
+def test_a_summary_may_be_about_one_topic(database):
+    group = with_open(
+        database,
+        "Prepare the workshop programme | Piet",
+        "Promote the workshop | Anna",
+        "Write the report | Anna",
+    )
+
+    assert offers(group, "It went well. All workshop tasks are done.") == [
+        "? Done: Prepare the workshop programme",
+        "? Done: Promote the workshop",
+    ]
+
+
+@pytest.mark.parametrize(
+    ("after", "is_done"),
+    [("Anna will order the lunch.", True), ("But they are not yet final.", False)],
+)
+def test_a_shared_status_holds_unless_the_next_sentence_qualifies_it(
+    group, after, is_done
+):
+    found = offers(group, f"Foreword and skills chapter are in. {after}")
+
+    done = {"Done: Write the foreword", "Done: Write the skills chapter"}
+    assert done.intersection(found) == (done if is_done else set())
+
+
+@pytest.mark.parametrize(
+    "sentence",
+    [
+        "Instead we organise a side event",
+        "So we only go for calls with full funding",
+        "The webinar will be 60 minutes instead of 90",
+        "Vote 5 to 2 for Ghent",
+        "Vote: 4 for Ghent, 2 for Lyon",
+    ],
+)
+def test_a_choice_between_options_is_offered_as_a_decision(group, sentence):
+    (found,) = offers(group, f"{sentence}.")
+
+    assert found.endswith(f"Decision: {sentence}")

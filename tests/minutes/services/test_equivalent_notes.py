@@ -3,6 +3,7 @@
 import re
 
 import pytest
+from sqlalchemy import text as sql
 
 from support.meetings.offers import offers, with_open
 from support.meetings.saved_notes import NAMES
@@ -26,6 +27,17 @@ REPORTS = {
     "We need signs. Piet will print them by 1 March.": ["Piet: Print them 1/3"],
     "Piet will send Anna the logo.": ["Piet: Send Anna the logo"],
 }
+TASKS = {
+    "Piet prints the signs. Anna orders the lunch.": [
+        "Piet: Print the signs",
+        "Anna: Order the lunch",
+    ],
+    "Piet to print the signs; Anna to order the lunch.": [
+        "Piet: Print the signs",
+        "Anna: Order the lunch",
+    ],
+    "We need the signs. Piet will do it.": ["Piet: Provide the signs"],
+}
 CASUAL = "Piet prints the signs.\nWe use Teams from now on."
 
 
@@ -39,12 +51,21 @@ def group(database):
     )
 
 
+def rename(group, monkeypatch, user, name):
+    with group.database.begin() as session:
+        session.connection().execute(
+            sql("UPDATE person SET display_name = :new WHERE display_name = :old"),
+            {"old": NAMES[user], "new": name},
+        )
+    monkeypatch.setitem(NAMES, user, name)
+
+
 @pytest.mark.parametrize("form", ["{first}", "{full}", "@{full}"])
 def test_a_name_may_be_written_in_full_or_as_a_mention(group, form):
     def written(name):
         return form.format(first=name[0], full=FULL_NAMES[name[0]])
 
-    for text, expected in REPORTS.items():
+    for text, expected in {**REPORTS, **TASKS}.items():
         found = offers(group, FIRST_NAME.sub(written, text))
 
         assert [each.replace(" Tamm", "") for each in found] == expected, text
@@ -62,6 +83,13 @@ def test_a_name_may_be_written_in_full_or_as_a_mention(group, form):
 )
 def test_a_mention_alone_gives_a_task_its_owner(group, text):
     assert offers(group, text) == ["Piet: Print the signs"]
+
+
+@pytest.mark.parametrize("name", ["@Piet", "@Piet Sousa"])
+def test_a_mention_before_an_unknown_verb_is_no_part_of_the_task(group, name):
+    found = offers(group, f"Next steps\n- {name} laminate the signs")
+
+    assert found == ["Piet: Laminate the signs"]
 
 
 def test_an_at_sign_before_anything_else_stays(group):
@@ -131,3 +159,48 @@ def test_a_line_of_names_at_the_top_is_the_attendance(group, line):
 )
 def test_other_lists_of_names_are_not_the_attendance(group, notes):
     assert not group.preview(2, notes).draft.attendance.present
+
+
+@pytest.mark.parametrize(
+    ("anna", "piet"), [("Šárka", "Łukasz"), ("Anne-Marie", "Jean-Pierre")]
+)
+def test_a_name_may_have_any_latin_capital_or_a_hyphen(group, monkeypatch, anna, piet):
+    rename(group, monkeypatch, "UMEMBER", f"{anna} Tamm")
+    rename(group, monkeypatch, "UOTHER", f"{piet} Sousa")
+
+    def renamed(text):
+        return text.replace("Anna", anna).replace("Piet", piet)
+
+    for text, expected in {**REPORTS, **TASKS}.items():
+        assert offers(group, renamed(text)) == [*map(renamed, expected)], text
+
+
+@pytest.mark.parametrize("day", ["1 March", "1. March", "2027-03-01", "01.03.2027"])
+def test_a_new_deadline_may_be_written_in_any_style(group, day):
+    for text in (f"Venue: moved to {day}.", f"The venue is late, new date {day}."):
+        assert offers(group, text) == ["A-2 Piet: Book the venue 1/3"], text
+    assert offers(group, f"Piet prints the signs ({day}).") == [
+        "Piet: Print the signs 1/3"
+    ]
+
+
+@pytest.mark.parametrize("gap", ["\n", "\n\n"])
+@pytest.mark.parametrize(
+    ("lines", "expected"),
+    [
+        (["Piet:", "- will print the signs"], ["Piet: Print the signs"]),
+        (
+            ["Piet", "Was at the fair last week.", "He will also print the signs."],
+            ["Piet: Print the signs"],
+        ),
+        (["Finished", "- Venue (Piet)"], ["Done: Book the venue"]),
+    ],
+)
+def test_paragraphs_may_be_set_apart_as_in_word(group, gap, lines, expected):
+    assert offers(group, gap.join(lines)) == expected
+
+
+def test_a_blank_line_ends_what_a_member_said_if_other_lines_have_none(group):
+    notes = "Piet\nWas at the fair last week.\n\nWill print the signs."
+
+    assert "Piet: Print the signs" not in offers(group, notes)

@@ -9,6 +9,7 @@ from itertools import accumulate, islice, pairwise, starmap
 from bot.domain.actions.drafts import with_marked_deadline
 from bot.domain.actions.numbers import format_numbers, listed_numbers
 from bot.domain.common import dates
+from bot.domain.common.capitals import CAPITAL, CAPITALISED
 from bot.domain.common.folding import fold_aligned
 from bot.domain.common.personal_data.person_names import name_words
 from bot.domain.group.owners import means_everyone
@@ -36,11 +37,11 @@ CARRIED_MARK = re.compile(
 )
 _NUMBERING = re.compile(
     r"(?:A[IP]? ?|#)?\d[\d./-]{0,8}(?:[:)]|\.| -) (?!\d)|A[IP]?\d[\d.-]* (?![a-z])"
-    r"|NEW (?=[A-ZÀ-Þ][a-z]+(?: \w+)?:)"
+    rf"|NEW (?={CAPITALISED}(?: \w+)?:)"
 )
 _CLAUSE_END = re.compile(
     r"(?:;|(?<=[\w)]{2})(?<!\b[DM]r)\.|(?<=\d)\.|(?P<weak>,? and|,))"
-    r" (?=[A-ZÀ-Þ@\[]|(?:all|every(?:one|body)|me)\b|(?<=\)[,;] ))"
+    rf" (?={CAPITAL}|[@\[]|(?:all|every(?:one|body)|me)\b|(?<=\)[,;] ))"
 )
 _NEXT_STEP = re.compile(r"(?:[,;](?: and)?| and)(?: then| also)? ")
 MONTH_OF_EVENT = re.compile(
@@ -70,7 +71,7 @@ _OPENS_REMARK = vocabulary.NOT_NAMES - vocabulary.ARTICLES
 _POSTSCRIPT = re.compile(r"^(?:PS|P\.S\.|NB):? (?=[Ww]e )")
 _MAX_CLAUSES = 12
 _DASH = re.compile(
-    r" (?:[-\u2013\u2014|→]|--?>|=>|--) |(?<=[.:,]) (?=[@A-Z])| (?=@\S+$)"
+    rf" (?:[-\u2013\u2014|→]|--?>|=>|--) |(?<=[.:,]) (?=@|{CAPITAL})| (?=@\S+$)"
 )
 _OWNER_LABEL = rf"^{vocabulary.OWNER} "
 _FIELD = (

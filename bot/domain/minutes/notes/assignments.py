@@ -5,6 +5,7 @@ from calendar import month_name
 from dataclasses import replace
 from datetime import date
 
+from bot.domain.common.capitals import CAPITAL
 from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.actions import ActionReader
 from bot.domain.minutes.notes.models import MAX_ITEM_LENGTH, ProposedAction
@@ -28,7 +29,7 @@ _DEADLINE = "by|before|until|till|deadline|due"
 # A later month is as likely to be that of a past meeting.
 _MONTHS_AHEAD = 6
 _OWNER_AND_DATE = re.compile(
-    r"(?: [\u2013-]|^(?!Next )\w+(?: \w+){0,3}:) [A-ZÀ-Þ][\w /&]{1,40}, "
+    rf"(?: [\u2013-]|^(?!Next )\w+(?: \w+){{0,3}}:) {CAPITAL}[\w /&]{{1,40}}, "
     r"(?:\d|end of )[^,]{1,20}$"
 )
 _ONLY_DEADLINE = re.compile(

@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 
+from bot.domain.common.capitals import CAPITAL
 from bot.domain.common.pasting.emoji import PICTOGRAPHS
 from bot.domain.common.text import clean_with_tabs
 from bot.domain.minutes.notes import vocabulary
@@ -36,7 +37,7 @@ _EMOJI = re.compile(
     rf"(?:[\u2190-\u21ff{PICTOGRAPHS}]+|\d\ufe0f?\u20e3|:[a-z_]{{3,30}}:)\s*"
 )
 _BREAK = re.compile(r"<br ?/?> ?")
-_BREAK_IN_LIST = re.compile(rf"(?<=[\w)]) ?{_BREAK.pattern}(?=[A-ZÀ-Þ])")
+_BREAK_IN_LIST = re.compile(rf"(?<=[\w)]) ?{_BREAK.pattern}(?={CAPITAL})")
 _RULE = re.compile(r"[-=_*~ ]{3,}")
 _TABLE_RULE = re.compile(r"[-:| +]+")
 _BOLD = re.compile(r"([*_]{1,3})[^*_]+\1:?")

@@ -2,16 +2,22 @@
 
 import re
 
+from bot.domain.common.capitals import CAPITALISED, NAME_OR_INITIAL
 from bot.domain.group.owners import means_everyone
 from bot.domain.minutes.notes import assent, signals, vocabulary
-from bot.domain.minutes.notes.people import NameRecogniser, starts_with_verb
+from bot.domain.minutes.notes.people import (
+    NameRecogniser,
+    starts_with_verb,
+    with_later_verbs_as_instructions,
+    without_third_person,
+)
 from bot.domain.minutes.notes.phrases import any_of
 from bot.domain.minutes.notes.prose import is_undecided
 from bot.domain.minutes.notes.vocabulary import mentions
 
 _ADVERBS = r"(?:(?:also|now|then|therefore|first|instead|just|all|still|myself) )*"
 _REQUEST = r"(?:[,:]| [-\u2013]) (?:(?:please )?(?:could|can) you|please)"
-_QUESTION = re.compile(r"^(?:Can|Could) ([A-ZÀ-Þ]\w+) (?:please )?")
+_QUESTION = re.compile(rf"^(?:Can|Could) ({CAPITALISED}) (?:please )?")
 _QUESTION_TO_ALL = re.compile(
     r"(?:Can|Could|Would) (?:(?:each|every) (?:cluster|member|one of you|of you)"
     r"|every(?:one|body)|you all|all(?: clusters| members| of you)?) (?:please )?(.+)"
@@ -34,7 +40,7 @@ _WILL = (
 )
 _TASK = re.compile(
     r"(?:^|(?<=[:,;>→] )|(?<= [-\u2013] )(?=\w+ [a-z])|(?<=@)|(?<= so )|(?<= and ))"
-    r"(?P<owner>[A-ZÀ-Þ]\w*(?: (?:and )?[A-ZÀ-Þ]\w*)?|\w+)"
+    rf"(?P<owner>{NAME_OR_INITIAL}(?: (?:and )?{NAME_OR_INITIAL})?|\w[\w-]*)"
     rf"(?:(?P<future>{_WILL})"
     rf"|(?P<noun> [-=]?>| →|{_BE} (?:responsible for|in charge of)"
     r"| undertook| volunteered for)"
@@ -72,11 +78,10 @@ _DATED = re.compile(
     r"\b(?:by|before|until) (?:\d|(?:the )?end )|(?:by|for) the \w+ meeting"
     r"|\b(?:this|next) week"
 )
-_THIRD_PERSON = re.compile(r"(?<=[^aeiou])ies$|(?:(?<=[cs]h)|(?<=ss)|(?<=[ox]))es$|s$")
 _FROM_THEN = r"(?:(?:Next|This) (?:year|time)|From \w+|In (?:the )?future)"
 _WE = re.compile(
-    rf"(?:^|(?:[:,;]| so| and|^And|^So|debate|discussion|^{_FROM_THEN}) )"
-    rf"[Ww]e {_ADVERBS}(?=(.+))"
+    rf"(?:^|(?:[:,;]| so| and|^And|^So|^Instead,?|debate|discussion|^{_FROM_THEN}) )"
+    rf"[Ww]e {_ADVERBS}(?:only )?(?=(.+))"
 )
 _ARRANGEMENT = r"the \w+(?: \w+)?|it|fee|price|title|participation|membership|meetings"
 _DECIDES = any_of(rf"""we(?:.re| are) (?:not )?going (?:to|with|for|ahead),
@@ -96,6 +101,7 @@ _DECIDES = any_of(rf"""we(?:.re| are) (?:not )?going (?:to|with|for|ahead),
     (?:we|group) (?:endorsed|supported(?= \w+ing)), ^green light for,
     (?:(?:was|is) (?:elected|appointed)|stays|remains|continues)(?: as)?
     {vocabulary.ELECTED_OFFICE},
+    will be (?:\w+ ){{1,3}}instead of, ^vote:? \d+ (?:to \d+ )?for,
     (?:is|are) fixed, fixed(?=:| at), set at,
     (?:^|^from \w+,? |so )(?:{_ARRANGEMENT}) will(?: not| only)?
     (?:be|have|start|take place)""")
@@ -165,8 +171,7 @@ def _task_in(match: re.Match[str], *, is_plural: bool) -> str:
     verb, _, rest = task.partition(" ")
     if is_plural == verb.endswith("s"):
         return ""
-    base = _THIRD_PERSON.sub(lambda ending: "y" if ending[0] == "ies" else "", verb)
-    task = f"{base} {rest}"
+    task = f"{without_third_person(verb)} {with_later_verbs_as_instructions(rest)}"
     return "" if mentions(f"^{vocabulary.NOT_A_TASK}", task) else task
 
 

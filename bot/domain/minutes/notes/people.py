@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterable
 
+from bot.domain.common.capitals import CAPITAL
 from bot.domain.common.dates import mask_quotations
 from bot.domain.common.folding import fold_aligned
 from bot.domain.common.personal_data.person_names import MAX_NAME, initials, name_words
@@ -38,8 +39,15 @@ _ME = re.compile(r"(?<=[a-z] )me(?![\w-])")
 _MYSELF = re.compile(r"(?:^|(?<=, )|(?<= and ))(?:[Mm]e|[Mm]yself)(?=$|, | and )")
 _EMPLOYER = re.compile(r" from (?:the )?[\w-]+(?: [\w-]+){,2}$")
 _WITH_HELPER = re.compile(r"([^()]+?),? \(?(?:(?:together )?with|\+) ([^()]+)\)?")
-_FIELD_END = re.compile(r", (?![A-Z])| [-\u2013(]| by | \d| (?i:asap)")
-SHORT_LABEL = re.compile(r"(\w+(?: \w+){0,2})(?::| [-\u2013](?= [A-ZÀ-Þ])) ")
+_FIELD_END = re.compile(rf", (?!{CAPITAL})| [-\u2013(]| by | \d| (?i:asap)")
+SHORT_LABEL = re.compile(rf"(\w+(?: \w+){{0,2}})(?::| [-\u2013](?= {CAPITAL})) ")
+_THIRD_PERSON = re.compile(r"(?<=[^aeiou])ies$|(?:(?<=[cs]h)|(?<=ss)|(?<=[ox]))es$|s$")
+# Only its object tells the verb in "and notes the result" from a plural noun.
+_LATER_VERB = re.compile(
+    r"(?:(?<=, )|(?<= and )|(?<= then ))[a-z]+s"
+    r"(?= (?:the|an?|it|them|us|his|her|their|our|every\w+)\b"
+    r"(?! (?:next )?(?:day|week|month)))"
+)
 _MAX_NAME_WORDS = 5
 
 
@@ -280,8 +288,24 @@ def _as_instruction(task: str) -> str:
     """Turn "books the hotel" into "book the hotel", unless another verb may follow."""
     verb, _, rest = task.strip().partition(" ")
     stem = verb.removesuffix("s")
+    rest = with_later_verbs_as_instructions(rest)
     is_simple = not re.search(r"^that |^\w+ to |(?:,| and| then) \w+s\b", rest)
     return f"{stem} {rest}" if is_simple and stem in vocabulary.VERBS else task
+
+
+def with_later_verbs_as_instructions(task: str) -> str:
+    """Turn the end of "draft it and sends it round" into "and send it round"."""
+
+    def base_form(verb: re.Match[str]) -> str:
+        base = without_third_person(verb[0])
+        return base if base in vocabulary.VERBS else verb[0]
+
+    return _LATER_VERB.sub(base_form, task)
+
+
+def without_third_person(verb: str) -> str:
+    """Return the "try" of "tries"; a verb without such an ending stays as it is."""
+    return _THIRD_PERSON.sub(lambda ending: "y" if ending[0] == "ies" else "", verb)
 
 
 def _is_name_part(part: str, *, last: str) -> bool:

@@ -5,6 +5,7 @@ from calendar import month_name
 from collections.abc import Iterator
 from itertools import chain, pairwise
 
+from bot.domain.common.capitals import CAPITALISED, NAME_OR_INITIAL
 from bot.domain.common.folding import fold_aligned
 from bot.domain.common.sentences import sentence_spans
 from bot.domain.group.owners import means_everyone
@@ -96,7 +97,7 @@ _NO_MEETING_IN = re.compile(
     rf" (?:skip|cancel) (?:the )?{_MEETING_OF})"
 )
 _AGREED_TO = r"(?:[^:.]{1,80}: )?(?:agreed|decided) (?:not )?to \w+ \S"
-_FULL_NAME = r"[A-ZÀ-Þ]\w+(?: [A-ZÀ-Þ]\w+)?"
+_FULL_NAME = rf"{CAPITALISED}(?: {CAPITALISED})?"
 _SPEAKER = re.compile(
     rf"\b((?:(?:{_FULL_NAME}, ){{0,9}}{_FULL_NAME},? and )?{_FULL_NAME}) "
     rf"(?:{vocabulary.SAID}|asked|described"
@@ -119,7 +120,7 @@ _ALL_PRESENT = re.compile(
 _LISTS_ABSENTEES = re.compile(
     r"(?im)^\W{,4}(?:absent|missing|not \w+):\W{,4}(?!no(?:ne|body| one)\b|n/a)\w"
 )
-_SEVERAL_NAMES = re.compile(r"\b[A-ZÀ-Þ]\w+(?:(?:,|,? and| &)? [A-ZÀ-Þ]\w*)+")
+_SEVERAL_NAMES = re.compile(rf"\b{CAPITALISED}(?:(?:,|,? and| &)? {NAME_OR_INITIAL})+")
 _BETWEEN_NAMES = re.compile(",? and |, | & ")
 _NO_ROLL_CALL = (
     f"{vocabulary.ABSENT}|{vocabulary.NOT_A_ROLL}|{vocabulary.UNDERTAKING}"
@@ -132,13 +133,13 @@ _PROGRESS = (
 )
 _ONGOING = r"(?:is|are) (?:still )?working on"
 _WORK = re.compile(
-    r"(?:[^:]{1,60}: )?(?P<subject>(?:\w+ ){1,3}?)(?:(?:now|already|also) )?"
+    r"(?:[^:]{1,60}: )?(?P<subject>(?:[\w-]+ ){1,3}?)(?:(?:now|already|also) )?"
     rf"(?:ha(?:s|ve) (?:now |already )?{vocabulary.PARTICIPLE}"
     rf"|(?:is|are) still \w+ing|{_ONGOING}"
     rf"|\w+[^e]ed|got|did|met|spoke|{'|'.join(vocabulary.IRREGULAR)})\b"
 )
 _NEW_WORK = f"(?!asked)(?:{vocabulary.UNDERTAKING})|please|promised|assigned|tasked"
-_NEXT_STEP = re.compile(r",? and (?P<owner>(?:[A-ZÀ-Þ]\w+ ){1,2})?(?=will )")
+_NEXT_STEP = re.compile(rf",? and (?P<owner>(?:{CAPITALISED} ){{1,2}})?(?=will )")
 _AFTER_NOUN = "|".join(
     sorted(vocabulary.FILLERS | vocabulary.NOT_NAMES - vocabulary.VERBS)
 )
@@ -391,7 +392,7 @@ def find_all_present(text: str) -> list[str] | None:
     if match is None:
         return None
     absent = match["absent"] or ""
-    return re.findall(r"[A-ZÀ-Þ]\w+(?: [A-ZÀ-Þ]\w+)*", absent) or absent.split()
+    return re.findall(rf"{CAPITALISED}(?: {CAPITALISED})*", absent) or absent.split()
 
 
 def opens_with_all_present(text: str, clusters: int) -> bool:

@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import pairwise
 
+from bot.domain.common.capitals import CAPITALISED
 from bot.domain.minutes.notes import (
     loose,
     prose,
@@ -47,7 +48,7 @@ _NO_TOPIC = (
     f"{vocabulary.ACTION}|{vocabulary.DECISION}|notes?|update|status|next|aob|other"
     "|topic|follow.up|all|everyone"
 )
-_SUBJECT = re.compile(r"[A-ZÀ-Þ]\w+(?: (?:and )?[A-ZÀ-Þ]\w+)?(?=[ :])")
+_SUBJECT = re.compile(rf"{CAPITALISED}(?: (?:and )?{CAPITALISED})?(?=[ :])")
 # After "Anna and Piet met the ministry", "they" is as likely to be the ministry.
 _OTHER_PARTY = r"(?:ask|invit|contact|visit|call|remind)\w*|mee?t|with|to the"
 # "They" may be outsiders, and "He orders it" says neither who nor what.
@@ -81,7 +82,7 @@ class ProseTaskCollector:
 
     @property
     def _is_casual(self) -> bool:
-        """Whether to read "Jo books the room"; that a member is named is a safeguard."""
+        """Whether to read "Jo books the room", which is safe if Jo is a member."""
         may_be_casual = self._assembly.may_be_casual or self._reader.people.has_group
         return may_be_casual and not self._assembly.speaks_german
 

@@ -2,12 +2,13 @@
 
 import re
 
+from bot.domain.common.capitals import CAPITALISED
 from bot.domain.group.owners import means_everyone
 from bot.domain.minutes.notes import signals, vocabulary
 from bot.domain.minutes.notes.people import NameRecogniser
 from bot.domain.minutes.notes.vocabulary import mentions
 
-_OWNER = r"(?:[Tt]he )?(?P<owner>\w+(?: (?:and )?\w+)??)"
+_OWNER = r"(?:[Tt]he )?(?P<owner>[\w-]+(?: (?:and )?[\w-]+)??)"
 _TASK = r"(?P<verb>[a-z]+)(?P<rest> .+)"
 _ASKED = "(?:ask(?:ed|s)|reminded|invited|urged)"
 # The verb may be in the present tense, but "all clusters" doesn't end in one.
@@ -19,7 +20,7 @@ _PASSIVE = (
     r"[Tt]he (?P<object>\w+(?: \w+){,3}?) (?:will|must|(?:is|are|has|have) to) be "
     r"(?P<verb>[a-z]+)"
 )
-_NAMES = r"(?P<owner>[A-ZÀ-Þ]\w+(?: (?:and )?[A-ZÀ-Þ]\w+)?)"
+_NAMES = rf"(?P<owner>{CAPITALISED}(?: (?:and )?{CAPITALISED})?)"
 # With another verb, such as "use", this would describe what they all do anyway.
 _FOR_ALL = (
     r"(?:The )?(?P<owner>(?:(?:All|Each|Every) )?(?i:cluster|member)s?"

@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
+from bot.domain.common.capitals import CAPITAL, CAPITALISED
 from bot.domain.group.owners import means_everyone
 from bot.domain.minutes.notes import signals
 from bot.domain.minutes.notes.lines import NotesLine
@@ -14,8 +15,8 @@ _WILL = re.compile(r"(?:(?:[Ss]he|[Hh]e) w|[Ww])ill (?:also )?([a-z][^?]+)")
 _LABEL = re.compile(r"([^:]{1,40}?)(?::| [-\u2013]) ")
 _NEXT_TASK = re.compile(r"(?<=\. )(?:He|She|(?:Next|Now|Then),? s?he)(?= will )")
 _AFTER_RESULT = re.compile(r"[,;] (?:and )?(?:s?he )?(?=will (?!be )[a-z]+ )")
-_OTHER_NAME = re.compile(r"[a-z,] [A-ZÀ-Þ][a-z]")
-_ORGANISATION = re.compile(r"\b[Tt]he(?: [A-ZÀ-Þ]\w+){2,}")
+_OTHER_NAME = re.compile(rf"[a-z,] {CAPITAL}[a-z]")
+_ORGANISATION = re.compile(rf"\b[Tt]he(?: {CAPITALISED}){{2,}}")
 
 
 def with_speakers(
@@ -23,12 +24,18 @@ def with_speakers(
 ) -> Iterator[NotesLine]:
     """Rewrite "Will ask the bank", under the heading "Anna", as "Anna will ask…"."""
     speaker = ""
+    is_first = False
+    # In Word, every paragraph is set apart, so a blank line ends nothing.
+    is_spaced = False
     for line in lines:
         is_heading = line.is_title or (line.is_short and not line.is_bullet)
-        if named := _members_in(line.text.removesuffix(":"), people):
+        if is_first:
+            is_spaced = line.follows_blank and not line.is_bullet
+        is_apart = line.follows_blank and not (is_first or is_spaced)
+        named = _members_in(line.text.removesuffix(":"), people)
+        if named or is_apart or is_heading:
             speaker = named
-        elif line.follows_blank or is_heading:
-            speaker = ""
+        is_first = bool(named)
         if speaker and (task := _WILL.fullmatch(line.text)):
             yield replace(line, text=f"{speaker} will {task[1]}")
         else:

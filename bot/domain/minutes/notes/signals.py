@@ -49,24 +49,25 @@ CALLED_OFF = any_of(rf"""{vocabulary.CANCELLED}, scrapp?(?:ed)?, shelved, called
     (?:not|\w+n.t) go(?:ing)? (?:ahead|forward), {OFF_THE_LIST},
     (?:proposed|suggested) (?:to )?(?:drop|cancel|scrap)\w*(?=.*{assent.AT_END})""")
 DECIDED_AGAINST = "(?:decided|agreed) not to"
+_NAME = r"\w+(?:[ -]\w+)?"
 _IN_CHARGE = "(?:responsible|in charge)"
 _FROM_NOW = "from now(?: on)?"
 # "Now responsible for marketing" is about something else.
 _OF_THIS = r"(?! (?:for|of) (?!it\b|this\b|the ))"
 NEW_OWNER = any_of(rf"""now {_IN_CHARGE}{_OF_THIS}, (?<!a )new owner,
-    {_FROM_NOW},? \w+(?: \w+)? is {_IN_CHARGE}{_OF_THIS},
-    (?:{_IN_CHARGE}|is with \w+(?: \w+)?) {_FROM_NOW},
-    now \w+.s (?:job|task|responsibility), (?<=: )now with,
+    {_FROM_NOW},? {_NAME} is {_IN_CHARGE}{_OF_THIS},
+    (?:{_IN_CHARGE}|is with {_NAME}) {_FROM_NOW},
+    now {_NAME}.s (?:job|task|responsibility), (?<=: )now with,
     (?:transferred|delegated|(?<=: )assigned) to(?! the | an? ),
-    replaces \w+ (?:for|on), looks? after (?:it|this)""")
-TAKEOVER = any_of(r"""(?:tak\w+|took|hand\w*) (?:\w+ ){0,3}?over, reassigned,
-    will (?:\w+ ){2,6}instead of (?!an? |the )\w+,
+    replaces {_NAME} (?:for|on), looks? after (?:it|this)""")
+TAKEOVER = any_of(rf"""(?:tak\w+|took|hand\w*) (?:\w+[ -]){{0,3}}?over, reassigned,
+    will (?:\w+ ){{2,6}}instead of (?!an? |the )\w+,
     overtakes?, off (?:my|his|her) hands, do them instead,
     instead of (?:me|him|her), continues? with (?:it|this), pick\w* (?:it|this) up,
     (?:do|finish|complete|handle|take|see)(?:e?s)?
     (?:it|this|that)(?! is| was| as| off the),
     taking (?:it|this), mov\w+ (?:it |this )?from,
-    (?:pass\w*|gives?|goes|hands?) (?:it |this |from \w+ (?:\w+ )?)(?:on |over )?to,
+    (?:pass\w*|gives?|goes|hands?) (?:it |this |from {_NAME} )(?:on |over )?to,
     (?:passes|(?:^|(?<=[-\d.:] )|(?<=so it ))goes|handed) to""")
 # Only a takeover rules out a decision or a new task: a new owner may be either.
 HANDOVER = f"(?:{TAKEOVER}|{NEW_OWNER})"
@@ -83,7 +84,8 @@ CHANGE = any_of(rf"""{HANDOVER}, postpon\w+, delayed, pushed, slipped, extended,
     we (?:move|push|shift|extend) (?:it|this|that|them),
     (?:proposed|suggested|agreed|decided) (?:to move|moving)(?=.* to \d)""")
 _RESULT = f"{vocabulary.DONE}|(?!{CHANGE}){PAST}"
-DAY = rf"\d\d?(?:th|[./] ?\d+|(?: of)? (?:{'|'.join(month_abbr[1:]).lower()})\w*)"
+_MONTH = rf"(?:{'|'.join(month_abbr[1:]).lower()})\w*"
+DAY = rf"(?:\d\d?(?:th|[./] ?\d+|(?:\.| of)? {_MONTH})|\d{{4}}-\d\d-\d\d)"
 _IN_DOUBT = (
     rf"{vocabulary.RESERVATION}|{vocabulary.HEDGE}|not|\w+n['\u2019]t"
     "|no(?! (?:comment|change|amend|longer))"

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator
 
+from bot.domain.common.capitals import CAPITAL, CAPITALISED, NAME_OR_INITIAL
 from bot.domain.minutes.notes.models import MAX_ITEM_LENGTH
 from bot.domain.minutes.notes.people import NameRecogniser
 from bot.domain.minutes.notes.prose import split_statements
@@ -30,17 +31,17 @@ _DOES_IT = (
     r" (?:it|this|that|so)|takes? (?:it|this|that) on)"
 )
 _OFFER = re.compile(
-    r"(?P<owner>[A-ZÀ-Þ]\w*(?: (?:and )?[A-ZÀ-Þ]\w*)?)"
+    rf"(?P<owner>{NAME_OR_INITIAL}(?: (?:and )?{NAME_OR_INITIAL})?)"
     rf"(?: (?:{_UNDERTAKES} )?{_DOES_IT}| volunteered| offered| will|(?=, by ))"
     r"(?:,?(?P<deadline> (?:by|before|until) [\w ./]+?))?\.?"
 )
 _OWN_DEADLINE = re.compile(r" (?:by|before|until) \d.*")
 # These verbs continue an existing task, so they don't create a new one.
 _CONTINUES = frozenset({"finish", "complete", "finalise", "finalize"})
-_BEFORE_OFFER = re.compile(r"(?:[,;]|,? and|,? so| [-\u2013→]| [-=]>) (?=[A-ZÀ-Þ])")
+_BEFORE_OFFER = re.compile(rf"(?:[,;]|,? and|,? so| [-\u2013→]| [-=]>) (?={CAPITAL})")
 # "Jo knows a speaker and will invite him", and "Jo offered to write it, Al will…".
 _AFTER_ASSET = re.compile(
-    r"\b([A-ZÀ-Þ]\w*)( (?:knows?|ha(?:s|ve) (?:an?|some|good)|(?:is|am) in"
+    rf"\b({NAME_OR_INITIAL})( (?:knows?|ha(?:s|ve) (?:an?|some|good)|(?:is|am) in"
     r" (?:contact|touch) with) [^,;.]{1,80}?),? and"
     r"(?= will (?:ask|\w+ (?:it|them|him|her))\b)"
 )
@@ -48,11 +49,12 @@ _EXPERIENCE = re.compile(
     r" ha(?:s|ve) (?:done [\w ]{1,40} before|experience[\w ]{0,40}),? and(?= will )"
 )
 _AFTER_OFFER = re.compile(
-    r"( (?:offered|volunteered) to [^,;.]{1,120}?)(?:,|,? and) (?=[A-ZÀ-Þ]\w* will )"
+    rf"( (?:offered|volunteered) to [^,;.]{{1,120}}?)(?:,|,? and) "
+    rf"(?={NAME_OR_INITIAL} will )"
 )
 _WITH_HELPER = re.compile(
-    r"\b(?P<owner>[A-ZÀ-Þ]\w+)(?P<task> will [^,;.]{1,150}?)(?:[,.]|,? and) "
-    r"(?P<helper>[A-ZÀ-Þ]\w+) (?:will help|helps)(?: him| her)?(?=\.|$)"
+    rf"\b(?P<owner>{CAPITALISED})(?P<task> will [^,;.]{{1,150}}?)(?:[,.]|,? and) "
+    rf"(?P<helper>{CAPITALISED}) (?:will help|helps)(?: him| her)?(?=\.|$)"
 )
 
 

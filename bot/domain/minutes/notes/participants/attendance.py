@@ -5,6 +5,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import chain, islice, pairwise, repeat
 
+from bot.domain.common.capitals import NAME_OR_INITIAL
 from bot.domain.common.folding import fold_aligned
 from bot.domain.common.personal_data.person_names import initials
 from bot.domain.minutes.notes import signals, vocabulary
@@ -60,7 +61,7 @@ _JOINS_NAMES = "|".join(("and|und|et|en|y|of|from", *sorted(vocabulary.NAME_PART
 # Any other word in lower case directly after a name is taken for a verb, too.
 _VERB = (
     rf" (?=[a-z])(?:were|was|are|is|had|{signals.PAST})\b"
-    rf"|\b[A-ZÀ-Þ]\w* (?!(?:{_JOINS_NAMES})\b)[a-z]"
+    rf"|\b{NAME_OR_INITIAL} (?!(?:{_JOINS_NAMES})\b)[a-z]"
 )
 _EARLIER_CLAUSE = re.compile(rf"^.*(?:{_VERB})(?![^()]*\)).*?{_NEXT_CLAUSE}")
 _NAMES_THEN_ABSENT = rf"(?:.+; |.+ (?:noted|said) that )?(.+?) {_WERE_ABSENT}\.?"

@@ -7,6 +7,7 @@ from dataclasses import replace
 from itertools import islice
 
 from bot.domain.common import dates
+from bot.domain.common.capitals import CAPITAL, CAPITALISED
 from bot.domain.group.owners import OwnerIndex
 from bot.domain.minutes.notes.actions import MONTH_OF_EVENT, ActionReader, as_sentence
 from bot.domain.minutes.notes.models import ProposedAction
@@ -16,13 +17,13 @@ from bot.domain.minutes.notes.vocabulary import FEW
 _SYNONYMS = {
     r"^I(?: will|['\u2019]ll| to) ": "",
     r"^(?:Members|Clusters|Partners)(?= to | will |:)": "All",
-    r"^((?:[A-ZÀ-Þ]\w+ |and |clusters? ){1,3})ha(?:s|ve) to ": r"\1to ",
+    rf"^((?:{CAPITALISED} |and |clusters? ){{1,3}})ha(?:s|ve) to ": r"\1to ",
     r"\bResp\.?:": "Responsible:",
     r"(?<=[.,;] )Date:": "Deadline:",
     r"\bwithin (?=\d\d?[./]\d)": "by ",
     r"(?<=\d),? (?:h\.?|at) \d\d?[.:]\d\d\.?$": "",
 }
-_NEXT_TASK = re.compile(r"(?:(?<=\.)|;|,? and(?= \w+ will )) (?=[A-ZÀ-Þ])")
+_NEXT_TASK = re.compile(rf"(?:(?<=\.)|;|,? and(?= \w+ will )) (?={CAPITAL})")
 _ALL_EXCEPT = re.compile(r"(?i)((?:all|every\w*)(?: \w+)?) \(?(?:except|but)(?: for)? ")
 _LOOSE_DEADLINE = re.compile(r"(?i)(?:until|till?|within) .+")
 _MONTH = "|".join(month_name[1:])

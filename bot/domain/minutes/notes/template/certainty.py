@@ -4,6 +4,7 @@ import re
 from collections.abc import Sequence
 
 from bot.domain.common import dates
+from bot.domain.common.capitals import CAPITALISED
 from bot.domain.common.folding import fold_aligned
 from bot.domain.group.owners import means_everyone
 from bot.domain.minutes.notes import vocabulary
@@ -42,7 +43,7 @@ _NO_TASK = (
     r"|(?:is|are)(?! to | going | in charge | responsible )) "
 )
 _OTHER_SUBJECT = re.compile(
-    r"(?:(?:[;,.]| but| so| and then)(?: [a-z]+)?| asks| tells) ([A-ZÀ-Þ]\w+) "
+    rf"(?:(?:[;,.]| but| so| and then)(?: [a-z]+)?| asks| tells) ({CAPITALISED}) "
     r"(?:[a-z]|[A-Z]{2})"
 )
 _DEADLINE = r"\b(?:by|before|until|till?|due|bis) \d"
