@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from bot.domain.common.capitals import CAPITALISED
 from bot.intents import slots
 from bot.intents.catalogue import Catalogue
 from bot.intents.context import Context
@@ -26,7 +27,9 @@ _REPLIES = re.compile(
     r"(?:come|coming|attend|join|make it|be there|be at the meeting|confirm)\b(?! from)"
 )
 _INTERJECTION = re.compile(r"(?i)(?:(?:oh|sorry|apologies|yes|no|ok)\b\W*)+")
-_ASSIGNS = re.compile(r"(?:<@\w+>|\b[A-Z]\w+) (?:to|will|should|[a-z]+es|[a-z]+ds) ")
+_ASSIGNS = re.compile(
+    rf"(?:<@\w+>|\b{CAPITALISED}) (?:to|will|should|[a-z]+es|[a-z]+ds) "
+)
 _REFERS_BACK = re.compile(
     r"(?i)\b(?:(?<!make )it|him|his|her|them|they|that one|afterwards|instead)\b"
     r"|\bth(?:is|at)\W*$|^(?:please )?tell (?!me\b)"

@@ -5,6 +5,7 @@ from collections import defaultdict
 from collections.abc import Sequence
 
 from bot.domain.actions.numbers import format_numbers
+from bot.domain.common.capitals import CAPITAL
 from bot.domain.common.folding import fold
 from bot.domain.common.text import series
 from bot.domain.common.words import STOP_WORDS
@@ -23,7 +24,7 @@ _EVERYONE = re.compile(
 )
 _EXCEPT = re.compile(r"(?i)\b(?:except|apart from)\b")
 _WHICH_CLUSTERS = re.compile(r"(?i)(?:who|which|how many)\b")
-_NAMES = r"(?:(?:the |and )?[A-ZÀ-Þ<][^\s,]*,? ?)+"
+_NAMES = rf"(?:(?:the |and )?(?:{CAPITAL}|<)[^\s,]*,? ?)+"
 # Those who receive the work, or are thanked for help, haven't done it.
 _BYSTANDERS = re.compile(rf"\b(?:(?<!time )to|with|cc|[Tt]hanks|you),? {_NAMES}")
 # In "Eva, I sent it", only a name after "from", "for" or "give" could be the owner's.

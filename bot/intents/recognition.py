@@ -3,8 +3,9 @@
 import re
 from collections.abc import Mapping
 
+from bot.domain.common.capitals import CAPITAL, CAPITALISED
 from bot.domain.common.files.content import is_content
-from bot.domain.common.text import normalise_line, shorten
+from bot.domain.common.text import MENTION, normalise_line, shorten
 from bot.domain.whitepaper.sections import WHOLE_PAPER, split_comment
 from bot.intents.catalogue import UNCLEAR, Catalogue, fill
 from bot.intents.choices import Choice, Invocation, Recognition, choice_for
@@ -59,7 +60,7 @@ NOT_SUBMITTED = re.compile(
 _REMIND = re.compile(
     r"(?i:(?:can you |could you )?(?:please )?(?:remind|chase|nudge)(?: to)?) "
     r"(?!.*\b(?:meeting|M-\d+|reply|to)\b)"
-    r"((?:[A-Z]|<@|.*\b(?:overdue|late|actions?)\b)[^?]*)\??"
+    rf"((?:{CAPITAL}|<@|.*\b(?:overdue|late|actions?)\b)[^?]*)\??"
 )
 _LATE_SO_REMIND = re.compile(
     r"(?i)(the [\w ]+) (?:is|are) (?:late|overdue), "
@@ -75,11 +76,11 @@ _COMMENT_REQUEST = re.compile(
 )
 _BALLOT = re.compile(r"\b(?:poll|survey|vote)\b")
 _PROMISE = re.compile(
-    r"(?!(?:Who|What|It|This|That|We|You|They|He|She) )(?:[A-Z]\w+ ){1,2}will "
+    rf"(?!(?:Who|What|It|This|That|We|You|They|He|She) )(?:{CAPITALISED} ){{1,2}}will "
     r"(?:prepare|send|write|draft|finish|submit) [^?]+ (?:by|for|before) ([^?]+)"
 )
 _ASSIGNMENT = re.compile(
-    r"(?P<asked>[Aa]sk )?(?P<owner>[A-Z]\w+)(?: [A-Z]\w+)? "
+    rf"(?P<asked>[Aa]sk )?(?P<owner>{CAPITALISED})(?: {CAPITALISED})? "
     r"(?(asked)to|(?:to|will|should|is going to) (?:write|draft)) [^?]+"
 )
 _FOR_EVERY_CLUSTER = re.compile(
@@ -122,9 +123,23 @@ def recognise(
     line = with_whether(_THANKS.sub("", _SALUTATION.sub("", line)))
     if context:
         line = with_own_references(line, context.own_actions)
-    return recognise_fixed_request(line, catalogue) or _recognise_clauses(
+    recognition = recognise_fixed_request(line, catalogue) or _recognise_clauses(
         line, catalogue, context
     )
+    if context and not recognition.is_sure:
+        named = [_with_named_mentions(each, context) for each in recognition.choices]
+        return recognition._replace(choices=named)
+    return recognition
+
+
+def _with_named_mentions(choice: Choice, context: Context) -> Choice:
+    """Add the names to a label's mentions, as Slack shows none on a button."""
+
+    def named(mention: re.Match[str]) -> str:
+        name = context.names().get(mention[1], "someone")
+        return f"<@{mention[1]}|{re.sub('[<>]', '', name)}>"
+
+    return choice._replace(label=MENTION.sub(named, choice.label))
 
 
 def _recognise_clauses(
@@ -271,6 +286,8 @@ def _promised_action(
 ) -> Recognition | None:
     """Recognise "David will send the logo by Friday" as a new action."""
     is_open = recognition.intent in {UNCLEAR, "/whitepaper edit"}
+    # "Ask Anna to check it" is no question for all clusters.
+    is_open |= recognition.intent == "/sig ask" and line.lower().startswith("ask ")
     if not (is_open and "/action" in catalogue.commands and _is_task(line, context)):
         return None
     intent = catalogue.intents["/action …"]

@@ -6,6 +6,7 @@ from datetime import date, datetime
 
 import pytest
 
+from bot.domain.common.text import decode_slack
 from bot.features.registry import HELP, INTENTS
 from bot.intents.catalogue import Catalogue
 from bot.intents.context import ClusterMember, Context
@@ -936,3 +937,39 @@ def test_absence_of_someone_who_has_not_joined_is_not_the_senders(text, is_own):
     choice = recognise(text, CATALOGUE, CONTEXT).choices[0]
 
     assert ("not attending" in choice.label) is is_own
+
+
+COLLEAGUES = replace(
+    CONTEXT,
+    names=lambda: {"UCLARA": "Clara Muster", "USARKA": "Šárka Vzor"},
+    managed_actions={"A-1": "Draft the survey"},
+)
+
+
+@pytest.mark.parametrize(
+    ("name", "user"),
+    [("Clara", "UCLARA"), ("Clara Muster", "UCLARA"), ("Šárka", "USARKA")],
+)
+@pytest.mark.parametrize(
+    ("text", "command"),
+    [
+        ("show {name}'s actions", "list <@{user}>"),
+        ("what does {name} have to do?", "list <@{user}>"),
+        ("ask {name} to check the budget", "ask {name} to check the budget"),
+        ("give the survey to {name}", "assign A-1 {name}"),
+        ("remind {name}", "remind {name}"),
+    ],
+)
+def test_request_about_a_member_by_any_name(text, command, name, user):
+    recognition = recognise(text.format(name=name), CATALOGUE, COLLEAGUES)
+
+    (choice,) = recognition.choices
+    assert choice.invocation.line == f"/action {command}".format(name=name, user=user)
+
+
+def test_choices_name_a_member_who_is_mentioned():
+    text = "<@UCLARA> has filled in the form"
+
+    labels = [each.label for each in recognise(text, CATALOGUE, COLLEAGUES).choices]
+
+    assert any("@Clara Muster has" in decode_slack(label) for label in labels)
