@@ -7,6 +7,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from itertools import pairwise
 
+from bot.domain.common.capitals import CAPITALISED
 from bot.domain.common.errors import file_error
 from bot.domain.common.files.documents import TextBlock
 from bot.domain.common.pasting.wrapped_links import unwrap_links
@@ -27,7 +28,7 @@ _WORD = re.compile(r"[^\W\d_]{2}")
 _ADDRESS = re.compile(r"(?<!\S)\S*?(?:://|www\.|@)\S*")
 # "Remote Heart" may go on in the next paragraph; a longer line is a title by itself.
 _MAX_FRAGMENT_WORDS = 3
-_TASK = re.compile(r"[A-ZÀ-Þ]\w+ (?:to|will) [a-z]")
+_TASK = re.compile(rf"{CAPITALISED} (?:to|will) [a-z]")
 _MEGA = 1_000_000
 # Slightly larger type is not a heading: with 11 pt text, 13 pt is one and 12 pt isn't.
 _HEADING_SIZE_RATIO = 1.15

@@ -3,6 +3,7 @@
 import re
 from enum import Enum, auto
 
+from bot.domain.common.files.content import LINK
 from bot.domain.common.folding import fold_aligned
 from bot.domain.minutes.notes import signals, vocabulary
 from bot.domain.minutes.notes.loose import may_decide
@@ -115,6 +116,7 @@ _VERDICT = re.compile(
 )
 _OFF_THE_LIST = re.compile(rf"(?i)[,.;]? (?:so |and )?(?:it )?{signals.OFF_THE_LIST}")
 _GOES_ON = f"{signals.CHANGE}|still|yet|{_NOT_DROPPED}"
+_SEE_LINK = re.compile(rf"(?i)(?:[,:]? see|:)? {LINK.pattern}(?<![.,;])")
 _WORD = re.compile(r"\w+")
 
 
@@ -154,7 +156,7 @@ def subject_of(report: str) -> str:
 
 def progress_of(report: str, task: str, *, is_listed: bool) -> Progress:
     """Return how a task stands; ``is_listed`` if the report is in a list of actions."""
-    report = _without_content(report, task)
+    report = _without_content(_SEE_LINK.sub("", report), task)
     sentences = split_statements(report)
     firm = [each for each in sentences if not signals.is_doubtful(each)]
     others = _without_words_of(task, report)
@@ -244,7 +246,7 @@ def _extent_of(report: str, task: str, *, is_listed: bool) -> Progress:
 
 def _drops(sentence: str, task: str) -> bool:
     """Whether a sentence gives up a task without any condition."""
-    is_qualified = "?" in sentence or mentions(_QUALIFIES_DROP, sentence)
+    is_qualified = signals.is_question(sentence) or mentions(_QUALIFIES_DROP, sentence)
     is_stated = mentions(_DROPS_ACTION, sentence) or states_drop(sentence, task)
     return is_stated and not is_qualified
 

@@ -11,7 +11,13 @@ from bot.domain.minutes.imports import ItemValues
 from bot.domain.minutes.notes import assent
 from bot.domain.minutes.notes.phrases import any_of
 from bot.domain.minutes.notes.prose import split_statements
-from bot.domain.minutes.notes.signals import DAY, EXTENSION, HANDOVER, NEW_OWNER
+from bot.domain.minutes.notes.signals import (
+    DAY,
+    EXTENSION,
+    HANDOVER,
+    NEW_OWNER,
+    is_question,
+)
 from bot.domain.minutes.notes.vocabulary import HEDGE, mentions
 from bot.domain.minutes.task_results import results_of
 from bot.domain.minutes.task_words import stems
@@ -74,7 +80,7 @@ def with_plain_changes(item: NotesItem, history: History) -> NotesItem:
 
 def _is_unsettled(change: str) -> bool:
     is_pending = mentions(_REQUEST, change) and not mentions(_GRANTED, change)
-    return "?" in change or is_pending or mentions(_UNSETTLED, change)
+    return is_question(change) or is_pending or mentions(_UNSETTLED, change)
 
 
 def _is_about_other_work(sentence: str, item: NotesItem) -> bool:

@@ -12,7 +12,7 @@ from bot.domain.minutes.task_words import is_subject_of, stems
 
 _FINITE_VERB = rf"(?:{signals.PAST}|is|are|was|were|ha(?:s|ve|d))"
 _STATEMENT = re.compile(
-    rf"(?i)(?:^(?:\w+ ){{0,3}}| [-\u2013] ){_FINITE_VERB}\b| (?:is|was) |[.:] \w"
+    rf"(?i)(?:^(?:\w+ ){{0,3}}| [-\u2013\u2014] ){_FINITE_VERB}\b| (?:is|was) |[.:] \w"
 )
 # The first word may be a noun: "List of courses: ...", "Call for papers was sent".
 _HAS_SUBJECT = re.compile(r"\w+ (?:for|of) \w+(?: is| was|:) ")
@@ -23,8 +23,10 @@ _CONTINUATION = re.compile(
     r"|Deliver(?= \(|$)"
     r"|Get (?=until |till |\w+ more (?:week|month)|another (?:week|month))"
 )
-_LABELLED_ENTRY = re.compile(r"(\w+(?: \w+){0,2})(?: \([^()]+\))?(?::| [-\u2013]) (.+)")
-_NEXT_PART = re.compile(r"[,;.] | [-\u2013] ")
+_LABELLED_ENTRY = re.compile(
+    r"(\w+(?: \w+){0,2})(?: \([^()]+\))?(?::| [-\u2013\u2014]) (.+)"
+)
+_NEXT_PART = re.compile(r"[,;.] | [-\u2013\u2014] ")
 _BARE_VERB = re.compile(r"(\w+)(?: it| them)?(?: \([^()]+\))?")
 
 
@@ -51,7 +53,7 @@ def is_report(item: NotesItem) -> bool:
     if item.choices and (item.is_done or item.is_open or item.has_free_status):
         return True
     if is_instruction:
-        is_task = bool(item.owners) or not re.search(r": | [-\u2013] ", item.text)
+        is_task = bool(item.owners) or not re.search(r": | [-\u2013\u2014] ", item.text)
     else:
         is_task = bool(item.owners) and not _STATEMENT.search(item.text)
     return not is_task and (item.is_done or item.is_open or not item.selected)

@@ -11,7 +11,7 @@ from bot.domain.group.owners import OwnerIndex
 from bot.domain.minutes.answers import Question
 from bot.domain.minutes.completion import Progress, is_unfinished, progress_of
 from bot.domain.minutes.drafts import NotesItem
-from bot.domain.minutes.notes import statuses, vocabulary
+from bot.domain.minutes.notes import signals, statuses, vocabulary
 from bot.domain.minutes.notes.models import MAX_ITEM_LENGTH, ProposedAction
 from bot.domain.minutes.notes.signals import CHANGE
 from bot.domain.minutes.notes.template.action_lines import clusters_named
@@ -121,7 +121,7 @@ def _is_clear(item: NotesItem, action: ProposedAction) -> bool:
         return not (
             _may_be_finished(action.comment) and listed_numbers(item.row or "")[0]
         )
-    if "?" in action.remark:
+    if signals.is_question(action.remark):
         return False
     if item.is_cancelled:
         return True

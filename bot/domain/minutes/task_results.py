@@ -100,7 +100,8 @@ _DAY = re.compile(
 )
 _SAYS = f"says|{vocabulary.SAID}"
 _BREAK = re.compile(
-    r"[,;:.!()]| [-\u2013>]+ | and (?=\w+ [\w.]|\w+ed\b)| so | which | because "
+    r"[,;:.!()]| [-\u2013\u2014>]+ | and (?=\w+ [\w.]|\w+ed\b)"
+    r"| so | which | because "
     rf"| (?:{_SAYS}|shared|(?:told|informed)(?: the (?:group|team))?|me|us) that "
     rf"| (?:{_SAYS}) (?=the .* (?:is|was|went) |s?he ha[sd] )"
     r"| (?:presented|showed) (?=(?:the|his|her) [^,.]+, which )"

@@ -38,6 +38,7 @@ TASKS = {
     ],
     "We need the signs. Piet will do it.": ["Piet: Provide the signs"],
 }
+LINK = "https://files.example/doc?id=12"
 CASUAL = "Piet prints the signs.\nWe use Teams from now on."
 
 
@@ -90,6 +91,14 @@ def test_a_mention_before_an_unknown_verb_is_no_part_of_the_task(group, name):
     found = offers(group, f"Next steps\n- {name} laminate the signs")
 
     assert found == ["Piet: Laminate the signs"]
+
+
+@pytest.mark.parametrize("task", ["Send the logo to", "Please call"])
+def test_a_mention_may_be_the_object_of_a_task(group, task):
+    (found,) = offers(group, f"Actions\n- {task} @Piet Sousa")
+
+    assert found.startswith(": ")
+    assert found.endswith(f"{task.rpartition(' ')[2]} Piet Sousa")
 
 
 def test_an_at_sign_before_anything_else_stays(group):
@@ -204,3 +213,43 @@ def test_a_blank_line_ends_what_a_member_said_if_other_lines_have_none(group):
     notes = "Piet\nWas at the fair last week.\n\nWill print the signs."
 
     assert "Piet: Print the signs" not in offers(group, notes)
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        (f"Piet has booked the venue: {LINK}", "Done: Book the venue"),
+        (f"The questions are ready, see {LINK}", "Done: Draft the questions"),
+        (f"The questions are ready. {LINK}", "Done: Draft the questions"),
+        (f"Venue: moved to 1 March, see {LINK}", "A-2 Piet: Book the venue 1/3"),
+        (f"Piet prints the signs from {LINK}", f"Piet: Print the signs from {LINK}"),
+        (f"Could everyone test {LINK}?", f"*: Test {LINK}"),
+    ],
+)
+def test_a_link_is_no_question_and_stays_whole(group, text, expected):
+    assert offers(group, text) == [expected]
+
+
+@pytest.mark.parametrize("separator", [": ", " : ", " - ", " \u2013 ", " \u2014 "])
+def test_a_label_may_end_in_any_colon_or_dash(group, separator):
+    notes = "Invitation: sent on 1 February.\n\nAnna: print the signs"
+
+    assert sorted(offers(group, notes.replace(": ", separator))) == [
+        "Anna: Print the signs",
+        "Done: Send the invitation",
+    ]
+
+
+@pytest.mark.parametrize("name", ["Piet S.", "Piet (Portugal)"])
+def test_a_name_may_have_an_initial_or_a_country_after_it(group, name):
+    assert offers(group, f"{name} prints the signs.") == ["Piet: Print the signs"]
+
+
+def test_a_german_disclaimer_does_not_make_the_notes_german(group):
+    notes = (
+        "Piet will print the signs.\nAnna to order the lunch.\n\n"
+        "Diese E-Mail ist vertraulich und ist nicht für die Weitergabe bestimmt. "
+        "Das Kopieren und die Weitergabe ist nicht gestattet."
+    )
+
+    assert offers(group, notes) == ["Piet: Print the signs", "Anna: Order the lunch"]

@@ -29,7 +29,12 @@ def describe(item):
         return f"Decision: {values.text}"
     if item.is_done:
         return f"Done: {values.text}"
-    names = [NAMES[key.rpartition(".")[2]].split()[0] for key in values.owners]
+    names = [first_name(key) for key in values.owners]
     due = f" {values.due:%-d/%-m}" if values.due else ""
     number = f"A-{item.numbers[0]} " if item.numbers else ""
     return f"{number}{'+'.join(names)}: {values.text}{due}"
+
+
+def first_name(key):
+    """Return a person's first name, or else the key of a cluster or of everyone."""
+    return NAMES.get(key.rpartition(".")[2], key).split()[0]

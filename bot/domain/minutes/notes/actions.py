@@ -55,7 +55,7 @@ _FOR_BOTH = re.compile(r"(?:, | \()both( (?:by|before|until) [^()]+)\)?")
 _RAISED = rf"\b{vocabulary.RAISED}(?: on| am)?:? $"
 # That is when an action without a date is due.
 _BY_NEXT_MEETING = re.compile(
-    r"(?:(?:,? (?:by|until|before)|,(?: for)?| [-\u2013]) "
+    r"(?:(?:,? (?:by|until|before)|,(?: for)?| [-\u2013\u2014]) "
     r"(?:the )?next (?:meeting|call)"
     r"| \((?:(?:by|before|for) )?(?:the )?next meeting\)"
     r"| (?:for|by) next time|, no (?:date|deadline)(?: yet)?)"
@@ -71,7 +71,8 @@ _OPENS_REMARK = vocabulary.NOT_NAMES - vocabulary.ARTICLES
 _POSTSCRIPT = re.compile(r"^(?:PS|P\.S\.|NB):? (?=[Ww]e )")
 _MAX_CLAUSES = 12
 _DASH = re.compile(
-    rf" (?:[-\u2013\u2014|→]|--?>|=>|--) |(?<=[.:,]) (?=@|{CAPITAL})| (?=@\S+$)"
+    rf" (?:[-\u2013\u2014|→]|--?>|=>|--) |(?<=[.:,]) (?=@|{CAPITAL})"
+    rf"| (?=@\S+(?: [a-z]{{2,3}}){{0,2}} {CAPITALISED}$|@\S+$)"
 )
 _OWNER_LABEL = rf"^{vocabulary.OWNER} "
 _FIELD = (
@@ -358,7 +359,7 @@ def as_sentence(text: str) -> str:
 def _has_own_subject(clause: str, task: str, owners: Sequence[str]) -> bool:
     """Whether a clause is like "Jo: flyer" or "Jo books it", unlike "Jo to book it"."""
     head = clause.removesuffix(task)
-    is_labelled = head != clause and head.endswith((": ", " - ", " \u2013 "))
+    is_labelled = head != clause and fold_aligned(head).endswith((": ", " - "))
     is_present = head == clause or (means_everyone(owners[0]) and head.count(" ") == 1)
     is_dependent = vocabulary.mentions(_DEPENDENT, task.partition(",")[0])
     is_whole = " " in task and not is_dependent

@@ -90,7 +90,8 @@ class Assembly:
         names = frozenset(fold_aligned(" ".join(present)).split())
         # A recap may mention a treasurer and a quorum, but it has no attendance list.
         is_formal = len(signs) > (1 if present else 2)
-        speaks_german = len(_GERMAN.findall(text)) > len(_ENGLISH.findall(text))
+        # By lines, or a long German disclaimer would outweigh short notes.
+        speaks_german = sum(map(_leans_to_german, text.split("\n"))) > 0
         return cls(
             fold_aligned(title),
             is_formal,
@@ -194,3 +195,10 @@ class Assembly:
         words = self.title.split()
         initials = "".join(word[0] for word in words)
         return short is not None and (short[1] in initials or short[1] in words)
+
+
+def _leans_to_german(line: str) -> int:
+    """Return 1 for a German line, -1 for an English one and 0 if it is unclear."""
+    german = len(_GERMAN.findall(line))
+    english = len(_ENGLISH.findall(line))
+    return (german > english) - (german < english)

@@ -30,7 +30,7 @@ from bot.domain.minutes.notes.vocabulary import mentions
 # Resolutions and agreements in the prose are lists of their own, as they may repeat.
 _IN_PROSE = -1
 _AGREED = -2
-_BEFORE_RESULT = re.compile(r"\. | [(\[]| [-\u2013] ")
+_BEFORE_RESULT = re.compile(r"\. | [(\[]| [-\u2013\u2014] ")
 _CONJUNCTION = re.compile(r"[;,] (?:and|et|und|en|y)$")
 # "B is accepted" and "Approved (the budget)", unlike "Approved (5 for, 1 against)".
 _HAS_SUBJECT = re.compile(r"\w (?:is|are|was|were|has|have) |\([^\d()]{4}")

@@ -19,7 +19,7 @@ _BULLET = re.compile(
     r"(?:--|[-*+o\u2013\u2014])\s+|[•◦▪▫■●○‣·➢➔→⇒❖]\s*|[-=]{1,2}>\s*|-(?=[^\W\d])"
     r"|(?P<number>\(?\d\d?(?:\.[1-9]?\d){0,3}\\?[.)]|\(?(?:[a-z]|[ivx]{2,4})[.)]"
     # Minute numbers: "TOP 3:", "27/014", "02.27.03" and "114."
-    r"|(?i:item|top|point|punto?) \d\d?(?:\.\d)?[.:]?(?: [-\u2013])?|\d{3}\."
+    r"|(?i:item|top|point|punto?) \d\d?(?:\.\d)?[.:]?(?: [-\u2013\u2014])?|\d{3}\."
     r"|(?:\d{2,4}/\d{2,3}|\d{4}\.\d\d|\d\d\.[2-9]\d\.\d\d)\.?"
     r"(?= +[A-Z][A-Za-z]{3}| +To )"
     r"|(?i:primero|segundo|tercero|cuarto|quinto|sexto)\.-?"
@@ -45,11 +45,11 @@ _STRUCK = re.compile(r"~~?[^~\s][^~]{2,}[^~\s]~(?!\w)|<(?:s|del|strike)>")
 DELETED = re.compile(r"~~[^~]+~~")
 _BOLD_TOPIC = re.compile(r"\*\*([^*]{1,100}[^\W_])\*\* (?=[A-Z])")
 _LABEL = re.compile(r"[^:.]{1,40}:(?:\s|$)|[\[@]|<(?!http)")
-_NAME_AND_DASH = re.compile(r"\w+(?: (?:[+&]|and) \w+)? [-\u2013] ")
+_NAME_AND_DASH = re.compile(r"\w+(?: (?:[+&]|and) \w+)? [-\u2013\u2014] ")
 _MAIL_WRAP = re.compile(r"(?m)^.{55,80}\n[> ]{0,9}[a-z]{2}")
 # Mail programs put a long link on its own line, however short the lines around it.
 _BREAK_AT_LINK = re.compile(r"[a-z]+\n<?https?://|<?https?://\S*[^.\s]\n[a-z]")
-_SENTENCE = re.compile(r"\.$|: | (?:to|will|[-\u2013→]) |\(")
+_SENTENCE = re.compile(r"\.$|: | (?:to|will|[-\u2013\u2014→]) |\(")
 _WRAP_WIDTHS = range(55, 125)
 _MAX_TITLE_LENGTH = 70
 _SHORT = 4

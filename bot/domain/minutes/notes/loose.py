@@ -2,7 +2,7 @@
 
 import re
 
-from bot.domain.common.capitals import CAPITALISED, NAME_OR_INITIAL
+from bot.domain.common.capitals import CAPITAL, CAPITALISED, NAME_OR_INITIAL
 from bot.domain.group.owners import means_everyone
 from bot.domain.minutes.notes import assent, signals, vocabulary
 from bot.domain.minutes.notes.people import (
@@ -16,7 +16,7 @@ from bot.domain.minutes.notes.prose import is_undecided
 from bot.domain.minutes.notes.vocabulary import mentions
 
 _ADVERBS = r"(?:(?:also|now|then|therefore|first|instead|just|all|still|myself) )*"
-_REQUEST = r"(?:[,:]| [-\u2013]) (?:(?:please )?(?:could|can) you|please)"
+_REQUEST = r"(?:[,:]| [-\u2013\u2014]) (?:(?:please )?(?:could|can) you|please)"
 _QUESTION = re.compile(rf"^(?:Can|Could) ({CAPITALISED}) (?:please )?")
 _QUESTION_TO_ALL = re.compile(
     r"(?:Can|Could|Would) (?:(?:each|every) (?:cluster|member|one of you|of you)"
@@ -39,13 +39,15 @@ _WILL = (
     rf"| {_ADVERBS}(?:will|must|should|ha(?:s|ve) to|is \w+ed to|undertook to)"
 )
 _TASK = re.compile(
-    r"(?:^|(?<=[:,;>→] )|(?<= [-\u2013] )(?=\w+ [a-z])|(?<=@)|(?<= so )|(?<= and ))"
-    rf"(?P<owner>{NAME_OR_INITIAL}(?: (?:and )?{NAME_OR_INITIAL})?|\w[\w-]*)"
+    r"(?:^|(?<=[:,;>→] )|(?<= [-\u2013\u2014] )(?=\w+ [a-z])"
+    r"|(?<=@)|(?<= so )|(?<= and ))"
+    rf"(?P<owner>{NAME_OR_INITIAL}(?: (?:and )?{NAME_OR_INITIAL})?"
+    rf"(?: {CAPITAL}\.)?(?: \([^()]{{1,40}}\))?|\w[\w-]*)"
     rf"(?:(?P<future>{_WILL})"
     rf"|(?P<noun> [-=]?>| →|{_BE} (?:responsible for|in charge of)"
     r"| undertook| volunteered for)"
     rf"|(?P<continuous>{_BE})"
-    r"|(?P<label>:| [-\u2013]))?"
+    r"|(?P<label>:| [-\u2013\u2014]))?"
     rf" {_ADVERBS}(?=(?P<task>[a-z]\S*(?: .+|(?<=\w)$)))"
 )
 _CONTINUOUS = (
@@ -110,7 +112,7 @@ _DECIDES = any_of(rf"""we(?:.re| are) (?:not )?going (?:to|with|for|ahead),
 def find_task(sentence: str, people: NameRecogniser) -> str:
     """Reword "Anna books the room" as "Anna will book the room"; else return ""."""
     if request := _QUESTION_TO_ALL.match(sentence):
-        return f"All will {request[1].partition('?')[0]}"
+        return f"All will {signals.before_question_mark(request[1])}"
     request = _INSTRUCTION_TO_ALL.match(sentence)
     if request and starts_with_verb(request[1]):
         return f"All will {request[1]}{request[2]}"
@@ -127,7 +129,7 @@ def find_task(sentence: str, people: NameRecogniser) -> str:
         if _is_initial(match):
             owner = people.first_name(name)
         if people.are_members(owner) and not means_everyone(owner):
-            return f"{owner} will {task.partition('?')[0]}"
+            return f"{owner} will {signals.before_question_mark(task)}"
         if _has_unnamed_owner(match, task):
             return task
     return ""
@@ -166,7 +168,8 @@ def _task_in(match: re.Match[str], *, is_plural: bool) -> str:
         return task if is_new and not is_possessive else ""
     if not _is_doing(task):
         return ""
-    if match["label"]:
+    is_mentioned = match.string.endswith("@", 0, match.start())
+    if match["label"] or (is_mentioned and starts_with_verb(task)):
         return task if _is_labelled_task(task) else ""
     verb, _, rest = task.partition(" ")
     if is_plural == verb.endswith("s"):

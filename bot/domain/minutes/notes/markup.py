@@ -24,6 +24,8 @@ _PAIRS = [
     )
     for sign, mark in ((r"\*", "*"), ("__?", "_"), ("~", "~"))
 ]
+# French typography puts a space before these signs.
+_SPACED_SIGN = re.compile(r"(?<=[^\W\d]|\)) (?=[:;?!](?: |$))")
 _ESCAPE = re.compile(r"\\([!-/:-@\[\]^_`{-~]|$)")
 
 
@@ -35,7 +37,7 @@ def strip_markup(text: str) -> str:
     text = _DOUBLED.sub("", text)
     for pair in _PAIRS:
         text = pair.sub(r"\2", text)
-    return " ".join(unescape(text).split())
+    return _SPACED_SIGN.sub("", " ".join(unescape(text).split()))
 
 
 def unescape(text: str) -> str:

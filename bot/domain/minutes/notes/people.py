@@ -40,7 +40,7 @@ _MYSELF = re.compile(r"(?:^|(?<=, )|(?<= and ))(?:[Mm]e|[Mm]yself)(?=$|, | and )
 _EMPLOYER = re.compile(r" from (?:the )?[\w-]+(?: [\w-]+){,2}$")
 _WITH_HELPER = re.compile(r"([^()]+?),? \(?(?:(?:together )?with|\+) ([^()]+)\)?")
 _FIELD_END = re.compile(rf", (?!{CAPITAL})| [-\u2013(]| by | \d| (?i:asap)")
-SHORT_LABEL = re.compile(rf"(\w+(?: \w+){{0,2}})(?::| [-\u2013](?= {CAPITAL})) ")
+SHORT_LABEL = re.compile(rf"(\w+(?: \w+){{0,2}})(?::| [-\u2013\u2014](?= {CAPITAL})) ")
 _THIRD_PERSON = re.compile(r"(?<=[^aeiou])ies$|(?:(?<=[cs]h)|(?<=ss)|(?<=[ox]))es$|s$")
 # Only its object tells the verb in "and notes the result" from a plural noun.
 _LATER_VERB = re.compile(

@@ -12,7 +12,7 @@ from bot.domain.minutes.notes.people import NameRecogniser
 from bot.domain.minutes.notes.vocabulary import REFERS_BACK, mentions
 
 _WILL = re.compile(r"(?:(?:[Ss]he|[Hh]e) w|[Ww])ill (?:also )?([a-z][^?]+)")
-_LABEL = re.compile(r"([^:]{1,40}?)(?::| [-\u2013]) ")
+_LABEL = re.compile(r"([^:]{1,40}?)(?::| [-\u2013\u2014]) ")
 _NEXT_TASK = re.compile(r"(?<=\. )(?:He|She|(?:Next|Now|Then),? s?he)(?= will )")
 _AFTER_RESULT = re.compile(r"[,;] (?:and )?(?:s?he )?(?=will (?!be )[a-z]+ )")
 _OTHER_NAME = re.compile(rf"[a-z,] {CAPITAL}[a-z]")

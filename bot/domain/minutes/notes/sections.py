@@ -365,7 +365,7 @@ def _inline_attendance(line: NotesLine) -> Iterator[tuple[NotesSection, NotesLin
         return
     for cell in cells or [line.text]:
         for text in _split_lists(cell):
-            label, *rest = re.split(r" ?[:;]-? ?| [-\u2013] ", text, maxsplit=1)
+            label, *rest = re.split(r" ?[:;]-? ?| [-\u2013\u2014] ", text, maxsplit=1)
             section = section_of(label) if rest else None
             if section and section in ATTENDANCE:
                 yield section, NotesLine(text=rest[0].strip(), label=label)

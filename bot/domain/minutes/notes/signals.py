@@ -1,5 +1,6 @@
 """The kinds of word that show what a sentence in free notes does, on any subject."""
 
+import re
 from calendar import month_abbr
 
 from bot.domain.minutes.notes import assent, vocabulary
@@ -86,6 +87,8 @@ CHANGE = any_of(rf"""{HANDOVER}, postpon\w+, delayed, pushed, slipped, extended,
 _RESULT = f"{vocabulary.DONE}|(?!{CHANGE}){PAST}"
 _MONTH = rf"(?:{'|'.join(month_abbr[1:]).lower()})\w*"
 DAY = rf"(?:\d\d?(?:th|[./] ?\d+|(?:\.| of)? {_MONTH})|\d{{4}}-\d\d-\d\d)"
+# In a link, a parameter follows the question mark directly.
+_QUESTION_MARK = re.compile(r"\?(?![\w-])")
 _IN_DOUBT = (
     rf"{vocabulary.RESERVATION}|{vocabulary.HEDGE}|not|\w+n['\u2019]t"
     "|no(?! (?:comment|change|amend|longer))"
@@ -96,9 +99,19 @@ _IN_DOUBT = (
 )
 
 
+def is_question(text: str) -> bool:
+    """Whether a text has a question mark that is not part of a link."""
+    return before_question_mark(text) != text
+
+
+def before_question_mark(text: str) -> str:
+    """Return a text up to its first question mark, but keep any link whole."""
+    return _QUESTION_MARK.split(text, maxsplit=1)[0]
+
+
 def is_doubtful(sentence: str) -> bool:
     """Whether a sentence is a question, or has a negation, condition or reservation."""
-    return "?" in sentence or mentions(_IN_DOUBT, sentence)
+    return is_question(sentence) or mentions(_IN_DOUBT, sentence)
 
 
 def states_result(sentence: str) -> bool:

@@ -14,14 +14,16 @@ from bot.domain.minutes.notes.people import (
 from bot.domain.minutes.notes.vocabulary import TAKES_PEOPLE, mentions
 
 # Between the parts of "Flyer, Anna, 3 March", "Flyer (Anna) by 3 March" and the like.
-_SEPARATOR = re.compile(r"[\])]?[,;:\])] | [-\u2013/>] | [\[(]| (?=by |until )")
+_SEPARATOR = re.compile(r"[\])]?[,;:\])] | [-\u2013\u2014/>] | [\[(]| (?=by |until )")
 _OWNER_THEN_DATE = re.compile(r"(\D+) (\d.*|(?i:asap))")
 _NEXT_ENTRY = re.compile("[,;] ")
 _OWNER_AND_TOPIC = re.compile(
     r"(?P<owner>\w+(?: (?:and|[+&]) \w+)?) "
     r"(?P<task>(?P<noun>[a-z]+)(?: (?:by|until) [\w ./]+)?)\.?"
 )
-_TOPIC_AND_OWNER = re.compile(r"(?P<task>(?P<noun>[a-z]+)) [-\u2013] (?P<owner>\w+)\.?")
+_TOPIC_AND_OWNER = re.compile(
+    r"(?P<task>(?P<noun>[a-z]+)) [-\u2013\u2014] (?P<owner>\w+)\.?"
+)
 
 
 def with_listed_owner(

@@ -12,7 +12,9 @@ from bot.domain.minutes.notes.statuses import status_of
 _MIN_COLUMN = 68
 _MAX_COLUMN = 80
 _MAX_HEADING = 55
-_LABEL = re.compile(r"(?:[A-Z][^:.]{,30}|\w+):(?: |$)|[\[@]|[A-Z]\w* [-\u2013] |A-\d")
+_LABEL = re.compile(
+    r"(?:[A-Z][^:.]{,30}|\w+):(?: |$)|[\[@]|[A-Z]\w* [-\u2013\u2014] |A-\d"
+)
 _NEW_SENTENCE = re.compile(r"\w+(?: [A-Z]\w+)? (?:will|to|is|has|was|agreed) ")
 _FULL_STOPS = (".", "!", "?")
 

@@ -69,7 +69,7 @@ _WHEN = r"(?: today| yesterday| on [\w ]{3,20})?"
 _AFTER_MEETING = rf".{{0,80}} (?:meeting|call){_WHEN} \("
 _AFTER_TITLE = (
     rf"(?:sig )?(?:meeting|call|notes)(?: of| on)? (?:{signals.DAY})(?: \d{{4}})?"
-    r"(?: [-\u2013]|,? with) "
+    r"(?: [-\u2013\u2014]|,? with) "
 )
 _AFTER_THANKS = rf".{{0,20}}thank.{{0,20}} for (?:joining|coming|attending){_WHEN} \("
 _SMALL_GROUP = r".{0,120}(?:(?:,|was|were) (?:only|just) |(?:group|round) today \()"

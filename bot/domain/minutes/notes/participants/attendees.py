@@ -19,7 +19,7 @@ _DASH = re.compile(r" [-\u2013/] ")
 _CONJUNCTION = r"(?:and|und|sowie|et|en|y|&|plus|\+)"
 _AND = re.compile(rf"(?:^| ){_CONJUNCTION}(?: |$){_OUTSIDE_BRACKETS}")
 _ORGANISATION = re.compile(
-    r" ?[(\[]| [-\u2013\u2014|/] ?|[-\u2013] |, | ?: \(?| (?=@\S+(?:$| \())"
+    r" ?[(\[]| [-\u2013\u2014|/] ?|[-\u2013\u2014] |, | ?: \(?| (?=@\S+(?:$| \())"
 )
 _TAG = re.compile(
     r" ?\((?:guest|external|unverified|host|organi[sz]er|gast|externe?|invit\w+|chair"
@@ -102,9 +102,9 @@ def parse_entry(text: str) -> Iterator[Attendee]:
     for entry in pattern(f"{_AND_NEXT_PERSON}|{_NEXT_PERSON}").split(text):
         for part in _AND.split(entry):
             yield from filter(None, [parse_attendee(part)])
-            if re.search(rf"(?:,| [-\u2013]) {_OUTSIDE_BRACKETS}", part) or mentions(
-                rf"{vocabulary.OFFICE} (?:of|for){_OUTSIDE_BRACKETS}", part
-            ):
+            if re.search(
+                rf"(?:,| [-\u2013\u2014]) {_OUTSIDE_BRACKETS}", part
+            ) or mentions(rf"{vocabulary.OFFICE} (?:of|for){_OUTSIDE_BRACKETS}", part):
                 break
 
 

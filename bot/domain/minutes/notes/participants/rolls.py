@@ -37,7 +37,7 @@ def with_plain_label(text: str, below: NotesLine) -> str:
     names = "".join(rest).strip()
     # Without a colon, "Anna Berg - absent" is an entry and "Jo was present." is news.
     is_heading = label.count(" ") < _MAX_LABEL_WORDS and not re.search(
-        r"[,.\d]| [-\u2013] ", label
+        r"[,.\d]| [-\u2013\u2014] ", label
     )
     if not (rest or is_heading) or mentions(vocabulary.NOT_A_ROLL, label):
         return ""
