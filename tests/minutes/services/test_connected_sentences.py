@@ -288,6 +288,12 @@ def test_a_summary_may_be_about_one_topic(database):
     ]
 
 
+def test_my_is_no_topic_of_a_summary(database):
+    group = with_open(database, "Write the report | Zora", "Book the venue | Anna")
+
+    assert offers(group, "All my tasks are done.") == ["? Done: Write the report"]
+
+
 @pytest.mark.parametrize(
     ("after", "is_done"),
     [("Anna will order the lunch.", True), ("But they are not yet final.", False)],

@@ -161,6 +161,8 @@ def test_a_line_of_names_at_the_top_is_the_attendance(group, line):
         f"Anna, Piet, Zora,\n\n{CASUAL}",
         f"Anna, Piet\n\n{CASUAL}",
         f"Absent:\nAnna, Piet, Zora\n\n{CASUAL}",
+        f"Not at the meeting\nAnna, Piet, Zora\n\n{CASUAL}",
+        f"Apologies for this call\nAnna, Piet, Zora\n\n{CASUAL}",
         f"Editors\nAnna, Piet, Zora\n\n{CASUAL}",
         f"February call\n\n{CASUAL}\nAnna, Piet, Zora",
         f"February call\nBudget, survey, Piet\n\n{CASUAL}",

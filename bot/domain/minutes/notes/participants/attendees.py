@@ -15,6 +15,7 @@ ENTRY = re.compile(r"(?:\([^()]{0,150}\)|[^,])+")
 _MAX_WORDS = 6
 _OUTSIDE_BRACKETS = r"(?![^()]{0,150}\))"
 _SEMICOLON = re.compile(rf"[;•●·]{_OUTSIDE_BRACKETS}")
+_BEFORE_OFFICE = re.compile(rf"(?:,| [-\u2013\u2014]) {_OUTSIDE_BRACKETS}")
 _DASH = re.compile(r" [-\u2013/] ")
 _CONJUNCTION = r"(?:and|und|sowie|et|en|y|&|plus|\+)"
 _AND = re.compile(rf"(?:^| ){_CONJUNCTION}(?: |$){_OUTSIDE_BRACKETS}")
@@ -102,9 +103,9 @@ def parse_entry(text: str) -> Iterator[Attendee]:
     for entry in pattern(f"{_AND_NEXT_PERSON}|{_NEXT_PERSON}").split(text):
         for part in _AND.split(entry):
             yield from filter(None, [parse_attendee(part)])
-            if re.search(
-                rf"(?:,| [-\u2013\u2014]) {_OUTSIDE_BRACKETS}", part
-            ) or mentions(rf"{vocabulary.OFFICE} (?:of|for){_OUTSIDE_BRACKETS}", part):
+            if _BEFORE_OFFICE.search(part) or mentions(
+                rf"{vocabulary.OFFICE} (?:of|for){_OUTSIDE_BRACKETS}", part
+            ):
                 break
 
 

@@ -13,6 +13,7 @@ from bot.domain.minutes.notes.participants.attendees import (
 from bot.domain.minutes.notes.vocabulary import mentions
 
 _HEAD = f"{vocabulary.TITLE}|{vocabulary.MEETING}|{signals.DAY}"
+_ABOUT_ABSENCE = rf"{vocabulary.ABSENT}|not|no|miss\w*"
 _HEAD_LINES = 4
 # Two names at the top may well be a salutation.
 _MIN_MEMBERS = 3
@@ -27,9 +28,14 @@ def with_attendance_label(
         if _lists_members(line, group):
             labelled[at] = NotesLine(text=f"Present: {line.text}")
             break
-        if line.text.endswith((":", ".")) or not mentions(_HEAD, line.text):
+        if not _is_title(line.text):
             break
     return labelled
+
+
+def _is_title(text: str) -> bool:
+    is_other = text.endswith((":", ".")) or mentions(_ABOUT_ABSENCE, text)
+    return mentions(_HEAD, text) and not is_other
 
 
 def _lists_members(line: NotesLine, group: OwnerIndex) -> bool:
