@@ -90,8 +90,9 @@ class Assembly:
         names = frozenset(fold_aligned(" ".join(present)).split())
         # A recap may mention a treasurer and a quorum, but it has no attendance list.
         is_formal = len(signs) > (1 if present else 2)
-        # By lines, or a long German disclaimer would outweigh short notes.
-        speaks_german = sum(map(_leans_to_german, text.split("\n"))) > 0
+        # The lines count too, or a long German disclaimer would outweigh short notes.
+        by_lines = sum(map(_leans_to_german, text.split("\n")))
+        speaks_german = by_lines >= 0 and _leans_to_german(text) > 0
         return cls(
             fold_aligned(title),
             is_formal,
@@ -197,8 +198,8 @@ class Assembly:
         return short is not None and (short[1] in initials or short[1] in words)
 
 
-def _leans_to_german(line: str) -> int:
-    """Return 1 for a German line, -1 for an English one and 0 if it is unclear."""
-    german = len(_GERMAN.findall(line))
-    english = len(_ENGLISH.findall(line))
+def _leans_to_german(text: str) -> int:
+    """Return 1 for a German text, -1 for an English one and 0 if it is unclear."""
+    german = len(_GERMAN.findall(text))
+    english = len(_ENGLISH.findall(text))
     return (german > english) - (german < english)
