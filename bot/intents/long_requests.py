@@ -2,14 +2,14 @@
 
 import re
 
-from bot.domain.common.capitals import CAPITALISED
+from bot.domain.common.capitals import NAME
 
 MAX_LENGTH = 300
 _GREETING = r"(?:hi|hello|hey|dear|good (?:morning|afternoon|evening))\b"
 _GREETING_LINE = re.compile(rf"(?i)\A{_GREETING}(?: convenor| there)?[,.!]? *\n+")
 _SIGN_OFF = re.compile(
     r"\n(?i:(?:many )?thanks|thank you|best(?: wishes)?|(?:kind |best )?regards|cheers)"
-    rf"[,.!]?(?:\s{{1,3}}{CAPITALISED}(?: {CAPITALISED})?)?\Z"
+    rf"[,.!]?(?:\s{{1,3}}{NAME})?\Z"
 )
 _COURTESY = (
     rf"(?:{_GREETING}[^,.!]{{0,20}}[,.!] "

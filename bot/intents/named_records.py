@@ -4,7 +4,7 @@ import re
 from collections.abc import Sequence
 
 from bot.domain.actions.numbers import format_numbers
-from bot.domain.common.capitals import CAPITALISED
+from bot.domain.common.capitals import NAME
 from bot.domain.common.text import series
 from bot.intents import own_actions
 from bot.intents.catalogue import OFF_TOPIC, UNCLEAR, WAITING, Catalogue
@@ -38,7 +38,7 @@ _MAY_NAME_RECORD = (
     *("/practice mine", "/practice review", "/sig clusters show"),
     *(UNCLEAR, OFF_TOPIC),
 )
-_NAME = rf"(?:<@[^>]+>|{CAPITALISED}(?: {CAPITALISED})?)"
+_NAME = rf"(?:<@[^>]+>|{NAME})"
 # As in "My mistake: David orders the bus, not Bruno".
 _OTHER_OWNER = re.compile(
     rf"(?:^|[:,.] )({_NAME}) (?:will |should |to )?(?:[a-z]+s|(?<=ll |ld |to )[a-z]+) "

@@ -4,7 +4,7 @@ import re
 from collections.abc import Mapping
 from typing import NamedTuple
 
-from bot.domain.common.capitals import CAPITALISED
+from bot.domain.common.capitals import NAME
 from bot.domain.minutes.notes.vocabulary import IRREGULAR
 from bot.intents.slots import find_dates, in_english
 from bot.intents.titles import sharing_most_words
@@ -19,7 +19,7 @@ _DROPPED = re.compile(
     r"|\bwe (?:don.?t|do not|no longer) need\b"
 )
 _PROMISED = re.compile(r"(?i)(?:\bwill|['\u2019]ll)\b")
-_NEW_OWNER = rf"(<@[^>]+>|{CAPITALISED}(?: {CAPITALISED})?)"
+_NEW_OWNER = rf"(<@[^>]+>|{NAME})"
 _HANDOVER = re.compile(rf"(?i:can|could|maybe) {_NEW_OWNER} (?:can )?(?:take|do)\b")
 _GIVE_TO = re.compile(
     rf"(?i:(?:please )?(?:give|assign|hand over) (?:the|my) \w+ to) {_NEW_OWNER}\W*$"

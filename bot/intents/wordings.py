@@ -3,7 +3,7 @@
 import re
 from collections.abc import Callable, Mapping
 
-from bot.domain.common.capitals import CAPITALISED
+from bot.domain.common.capitals import CAPITALISED, NAME
 from bot.intents.catalogue import Effect, Intent
 from bot.intents.free_text import AGENDA_TOPIC, QUESTION_TO_ALL
 from bot.intents.meeting_lengths import changes_length
@@ -104,12 +104,11 @@ _WHO_CAME = re.compile(
     r"(?i)(?:which|how many) (?:clusters|members|people) "
     r"(?:came|attended|took part|were (?:there|present|absent))\b[^.,;:!?]*\??"
 )
-_NAME = rf"{CAPITALISED}(?: {CAPITALISED})?"
 _SOMEONES_ACTIONS = re.compile(
-    rf"(?i:show(?: me)?|list) {_NAME}.s (?:open )?(?:actions|tasks)\W*"
-    rf"|(?i:what does) (?:<@\S+>|{_NAME}) (?:still )?ha(?:ve|s) to do\W*|"
+    rf"(?i:show(?: me)?|list) {NAME}.s (?:open )?(?:actions|tasks)\W*"
+    rf"|(?i:what does) (?:<@\S+>|{NAME}) (?:still )?ha(?:ve|s) to do\W*|"
     r"(?i:what(?: is|.s)(?: still)? )"
-    rf"(?:(?:open|left|outstanding|pending) for (?:<@\S+>|{_NAME})"
+    rf"(?:(?:open|left|outstanding|pending) for (?:<@\S+>|{NAME})"
     rf"|on {CAPITALISED}.s (?:list|plate))\??"
 )
 # The task's own words may sound like another request.

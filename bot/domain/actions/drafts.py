@@ -15,7 +15,7 @@ from typing import Any
 from bot.domain.actions.models import ActionView
 from bot.domain.actions.rules import ActionDetails
 from bot.domain.common import dates
-from bot.domain.common.capitals import CAPITALISED
+from bot.domain.common.capitals import NAME
 from bot.domain.common.dates import (
     AmbiguousDate,
     DateContext,
@@ -64,7 +64,7 @@ _SUBJECT = re.compile(
 # "Draft the foreword, Anna, by Friday", but not "Invite Luca, Anna and Piet".
 _SET_APART = re.compile(
     r"(?:(?:, | - | )(?:owner|responsible|resp\.|assigned to):? |, | - | \()"
-    rf"({CAPITALISED}(?: {CAPITALISED})?)\)?"
+    rf"({NAME})\)?"
     r"(?=$|(?:,| -)? (?:by|before|until|due|deadline|next|end|week|\w+day|\d))"
 )
 # "Send it for the 15/01" has a deadline, unlike "book a room for the 15/01".

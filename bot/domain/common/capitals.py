@@ -5,4 +5,6 @@ _LATIN = map(chr, range(ord("A"), ord("Ț") + 1))
 CAPITAL = f"[{''.join(filter(str.isupper, _LATIN))}]"
 _SECOND_PART = rf"(?:-{CAPITAL}\w+)?"  # of "Anne-Marie"
 CAPITALISED = rf"{CAPITAL}\w+{_SECOND_PART}"
+# A first name, with or without a surname.
+NAME = rf"{CAPITALISED}(?: {CAPITALISED})?"
 NAME_OR_INITIAL = rf"{CAPITAL}\w*{_SECOND_PART}"

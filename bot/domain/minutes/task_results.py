@@ -1,7 +1,6 @@
 """Recognise a report that a task's own object has been delivered, or given up."""
 
 import re
-from calendar import month_abbr
 from collections.abc import Iterator, Sequence
 
 from bot.domain.common.capitals import CAPITAL, NAME_OR_INITIAL
@@ -67,7 +66,7 @@ _PRODUCTS = {
     "summarise": "summary",
     "translate": "translation",
 }
-_MONTH = f"(?:{'|'.join(month_abbr[1:]).lower()})"
+_MONTH = vocabulary.MONTH_START
 # With one of these, a result is still to come, or isn't the one that was wanted.
 _FALLS_SHORT = any_of(rf"""(?:ready|(?<!went )live|(?:is|are) {vocabulary.PARTICIPLE})
     (?:on|in) (?:{_MONTH}\w*|\d+\w*|\w+day), in \w+ (?:days|weeks), (?:is|are) held,

@@ -240,6 +240,7 @@ def test_subject_ends_before_a_reason(group):
             "Actions\n- Anna reads the call and writes a summary",
             "Anna: Read the call and write a summary",
         ),
+        ("Actions\n- Anna finishes the slides", "Anna: Finish the slides"),
         ("Anna prints the slides and notes.", "Anna: Print the slides and notes"),
         (
             "Anna prints the slides and notes the day before.",

@@ -90,14 +90,11 @@ class Assembly:
         names = frozenset(fold_aligned(" ".join(present)).split())
         # A recap may mention a treasurer and a quorum, but it has no attendance list.
         is_formal = len(signs) > (1 if present else 2)
-        # The lines count too, or a long German disclaimer would outweigh short notes.
-        by_lines = sum(map(_leans_to_german, text.split("\n")))
-        speaks_german = by_lines >= 0 and _leans_to_german(text) > 0
         return cls(
             fold_aligned(title),
             is_formal,
             names,
-            speaks_german,
+            _is_german(text),
             has_only_everyday_signs=signs <= _EVERYDAY_SIGNS,
         )
 
@@ -198,8 +195,14 @@ class Assembly:
         return short is not None and (short[1] in initials or short[1] in words)
 
 
-def _leans_to_german(text: str) -> int:
-    """Return 1 for a German text, -1 for an English one and 0 if it is unclear."""
-    german = len(_GERMAN.findall(text))
-    english = len(_ENGLISH.findall(text))
-    return (german > english) - (german < english)
+def _is_german(text: str) -> bool:
+    """Whether a text is German, rather than short notes with a long disclaimer."""
+    leads = [_german_lead(line) for line in text.split("\n")]
+    german_lines = sum(lead > 0 for lead in leads)
+    english_lines = sum(lead < 0 for lead in leads)
+    return sum(leads) > 0 and german_lines >= english_lines
+
+
+def _german_lead(line: str) -> int:
+    """Return how many more common German words a line has than English ones."""
+    return len(_GERMAN.findall(line)) - len(_ENGLISH.findall(line))

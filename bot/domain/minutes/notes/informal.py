@@ -1,7 +1,6 @@
 """Recognise a chair's own notes, which have no title, attendance list or labels."""
 
 import re
-from calendar import month_abbr
 
 from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.phrases import any_of
@@ -16,8 +15,7 @@ _MIN_SIGNS = 3
 _WEIGHT = 0.17
 # Signs alone never make a text certainly notes.
 _MAX_SCORE = 0.9
-_MONTH = "|".join(month_abbr[1:]).lower()
-_DAY = rf"{DAY}|(?:{_MONTH})\w* \d\d?(?:th|st)?|today|this morning"
+_DAY = rf"{DAY}|{vocabulary.MONTH_START}\w* \d\d?(?:th|st)?|today|this morning"
 _GATHERING = "notes?|sig|memo|(?:working|interest) group|meeting|call|catch.up"
 _DEADLINE = (
     rf"(?:by|until|till|before|within|deadline|latest|due),? (?:the )?(?:{DAY}|\w+day)"

@@ -2,7 +2,7 @@
 
 import re
 
-from bot.domain.common.capitals import CAPITALISED
+from bot.domain.common.capitals import NAME
 from bot.domain.minutes.notes import signals
 from bot.domain.minutes.notes.people import (
     NameRecogniser,
@@ -20,7 +20,7 @@ _FIRST_TASK = re.compile(
     rf"(?: (?:will|to) (?P<verb>[a-z]+)|^\w+ (?P<present>[a-z]+)s) {_OBJECT}"
 )
 _NEXT_OWNER = re.compile(
-    rf"(?P<joint>,? and|[,;]) (?P<owner>{CAPITALISED}(?: {CAPITALISED})?) "
+    rf"(?P<joint>,? and|[,;]) (?P<owner>{NAME}) "
     rf"(?:{_OBJECT}|(?=(?P<word>[a-z]+)(?:,| and | by |\.?$)))"
 )
 _NO_OBJECT = rf"{signals.NO_WORK}|{signals.PAST}|too|also|not|instead|later|\w+ly"

@@ -287,7 +287,7 @@ class NameRecogniser:
 def _as_instruction(task: str) -> str:
     """Turn "books the hotel" into "book the hotel", unless another verb may follow."""
     verb, _, rest = task.strip().partition(" ")
-    stem = verb.removesuffix("s")
+    stem = without_third_person(verb)
     rest = with_later_verbs_as_instructions(rest)
     is_simple = not re.search(r"^that |^\w+ to |(?:,| and| then) \w+s\b", rest)
     return f"{stem} {rest}" if is_simple and stem in vocabulary.VERBS else task

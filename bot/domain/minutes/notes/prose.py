@@ -5,7 +5,7 @@ from calendar import month_name
 from collections.abc import Iterator
 from itertools import chain, pairwise
 
-from bot.domain.common.capitals import CAPITALISED, NAME_OR_INITIAL
+from bot.domain.common.capitals import CAPITALISED, NAME, NAME_OR_INITIAL
 from bot.domain.common.folding import fold_aligned
 from bot.domain.common.sentences import sentence_spans
 from bot.domain.group.owners import means_everyone
@@ -97,9 +97,8 @@ _NO_MEETING_IN = re.compile(
     rf" (?:skip|cancel) (?:the )?{_MEETING_OF})"
 )
 _AGREED_TO = r"(?:[^:.]{1,80}: )?(?:agreed|decided) (?:not )?to \w+ \S"
-_FULL_NAME = rf"{CAPITALISED}(?: {CAPITALISED})?"
 _SPEAKER = re.compile(
-    rf"\b((?:(?:{_FULL_NAME}, ){{0,9}}{_FULL_NAME},? and )?{_FULL_NAME}) "
+    rf"\b((?:(?:{NAME}, ){{0,9}}{NAME},? and )?{NAME}) "
     rf"(?:{vocabulary.SAID}|asked|described"
     r"|presented|proposed|suggested|thanked|raised|showed"
     r"|shared|welcomed|introduced|reviewed|offered|preferred|volunteered"
@@ -107,7 +106,7 @@ _SPEAKER = re.compile(
     r"|discussed|summari[sz]ed|warned|argued|supported|clarified|inquired"
     r"|highlighted|emphasi[sz]ed|outlined|pointed out|(?:walked|went) through)\b"
 )
-_WELCOMED = re.compile(rf"\bwelcomed ({_FULL_NAME})\b(?!['\u2019])")
+_WELCOMED = re.compile(rf"\bwelcomed ({NAME})\b(?!['\u2019])")
 _ALL_PRESENT = re.compile(
     r"(?im)(?:(?P<label>^\W{,4}(?:present|attend\w+|participants)\W{1,6})"
     r"|^|[.,:(] ?)"

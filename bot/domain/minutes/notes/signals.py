@@ -1,7 +1,6 @@
 """The kinds of word that show what a sentence in free notes does, on any subject."""
 
 import re
-from calendar import month_abbr
 
 from bot.domain.minutes.notes import assent, vocabulary
 from bot.domain.minutes.notes.phrases import any_of
@@ -85,7 +84,7 @@ CHANGE = any_of(rf"""{HANDOVER}, postpon\w+, delayed, pushed, slipped, extended,
     we (?:move|push|shift|extend) (?:it|this|that|them),
     (?:proposed|suggested|agreed|decided) (?:to move|moving)(?=.* to \d)""")
 _RESULT = f"{vocabulary.DONE}|(?!{CHANGE}){PAST}"
-_MONTH = rf"(?:{'|'.join(month_abbr[1:]).lower()})\w*"
+_MONTH = rf"{vocabulary.MONTH_START}\w*"
 DAY = rf"(?:\d\d?(?:th|[./] ?\d+|(?:\.| of)? {_MONTH})|\d{{4}}-\d\d-\d\d)"
 # In a link, a parameter follows the question mark directly.
 _QUESTION_MARK = re.compile(r"\?(?![\w-])")

@@ -4,6 +4,7 @@ Patterns match folded text (see ``fold_aligned``): lower case, without accents.
 """
 
 import re
+from calendar import month_abbr
 from functools import cache
 
 from bot.domain.common.folding import fold_aligned
@@ -29,6 +30,8 @@ def _words(source: str) -> re.Pattern[str]:
 
 
 # Small counts and the verbs of indirect speech, in English only.
+# The first three letters of any month, as a pattern.
+MONTH_START = f"(?:{'|'.join(month_abbr[1:]).lower()})"
 FEW = "one|two|three|four|five|six"
 SAID = "said|reported|confirmed|mentioned|noted|stated|explained|announced"
 
