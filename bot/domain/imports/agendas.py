@@ -11,7 +11,7 @@ from bot.domain.common.errors import InvalidInputError, file_error
 from bot.domain.common.files.content import Classification, ContentKind
 from bot.domain.common.text import length_error, shorten
 from bot.domain.imports.agenda_layout import AGENDA, agenda_lines, asides, item_starts
-from bot.domain.imports.invitations import is_invitation
+from bot.domain.imports.invitations import PAST_TENSE, VERDICT, is_invitation
 from bot.domain.meetings import AgendaItem, AgendaState, Meeting
 from bot.domain.meetings.agendas import AgendaKind, in_state
 from bot.domain.minutes.notes import parse_notes, vocabulary
@@ -35,7 +35,7 @@ _ONLY_TITLE = re.compile(
 _MINUTES = rf"(?<!\d )(?<!\d\) )(?:{vocabulary.TITLE})"
 _NOTES = f"{_MINUTES}|notes"
 _OUTCOME = rf"^(?:{vocabulary.ACTION}|{vocabulary.DECISION})(?= ?:)"
-_REPORTED = "was|were|agreed|approved|discussed|decided|noted|said|reported|^notes$"
+_REPORTED = f"{PAST_TENSE}|{VERDICT}|reported|^notes$"
 _KINDS = {
     AgendaKind.MINUTES_APPROVAL: (
         rf"^(?=.*\b(?:approv|adopt|accept|confirm|review|last|previous|m-\d|approb"

@@ -17,6 +17,7 @@ from bot.domain.minutes.notes.vocabulary import mentions
 
 _MIN_TOPICS = 3
 _MAX_TOPIC_WORDS = 16
+_MAX_CLOSING_LINES = 2
 _MEETING = f"{vocabulary.MEETING}|{AGENDA}|meet|teams|zoom"
 _COMING = (
     rf"{AGENDA}|order of the day|program(?:me)?$|topics|next|invit\w+|remind\w*"
@@ -27,8 +28,10 @@ _PAST = (
     r"|today.s (?:call|meeting)|for (?:attending|coming|joining|today)"
 )
 _RECORD = rf"{vocabulary.TITLE}|notes|summary|{vocabulary.ACTION}|{vocabulary.DECISION}"
-_PAST_TENSE = "was|were|agreed|approved|discussed|decided|noted|said"
-_REPORT = f"{_PAST_TENSE}|will|has|have|done|sent"
+PAST_TENSE = "was|were|agreed|approved|discussed|decided|noted|said"
+# As in "AOB - none".
+VERDICT = r"(?<=[:\u2013-] )(?:ok|done|none|nothing)(?=\W*$)"
+_REPORT = f"{PAST_TENSE}|{VERDICT}|will|has|have|done|sent"
 _AS_AGREED = re.compile(r"(?i)\bas (?:we )?(?:agreed|decided|discussed)\b")
 
 
@@ -44,17 +47,25 @@ def is_invitation(text: str) -> bool:
     above = lines[: starts[0]]
     topics = lines[starts[0] : starts[-1] + 1]
     below = _text_of(lines[starts[-1] + 1 :])
-    message = f"{_text_of(above)}\n{below}"
+    message = f"{_text_of(_without_invitees(above, below))}\n{below}"
     return (
         all(map(_is_topic, topics))
         and not _lists_tasks(topics)
         and mentions(_MEETING, message)
         and any(mentions(_COMING, line.text) for line in (*above, topics[0]))
         and not mentions(_PAST, message)
-        and not mentions(_PAST_TENSE, below)
+        and not mentions(PAST_TENSE, below)
         and not _is_headed_as_record(above)
         and not _has_outcomes(_read(message))
     )
+
+
+def _without_invitees(above: Sequence[NotesLine], below: str) -> Sequence[NotesLine]:
+    """Remove a bare agenda's "Participants:". Only in notes are they the attendance."""
+    is_titled = any(mentions(AGENDA, line.text) for line in above)
+    if not is_titled or len(below.splitlines()) > _MAX_CLOSING_LINES:
+        return above
+    return [line for line in above if not mentions("^participants(?= ?:)", line.text)]
 
 
 def _is_topic(line: NotesLine) -> bool:

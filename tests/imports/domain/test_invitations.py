@@ -89,3 +89,33 @@ def test_item_without_a_duration_stays_among_those_with_one(position, line_break
     lines.insert(position, "Welcome")
 
     assert len(read_agenda(line_break.join(lines)).items) == 4
+
+
+PARTICIPANTS = (
+    "Monthly meeting\nAgenda for 9 February\nParticipants: Anna, Bruno, Clara"
+)
+
+
+def test_agenda_may_list_who_is_expected():
+    assert classify_agenda("", f"{PARTICIPANTS}\n\n{TOPICS}").kind is ContentKind.AGENDA
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        f"{PARTICIPANTS.replace('Participants', 'Present')}\n\n{TOPICS}",
+        f"{PARTICIPANTS.replace('Agenda for', '14:00 on')}\n\n{TOPICS}",
+        f"{PARTICIPANTS}\n\n{TOPICS}\n\nGood survey.\nFew answers.\nFair in May.",
+    ],
+    ids=["present", "untitled", "notes below"],
+)
+def test_list_of_people_may_be_the_attendance(text):
+    assert not is_invitation(text)
+
+
+@pytest.mark.parametrize("heading", ["", "Agenda for our meeting\n"])
+@pytest.mark.parametrize("remark", [" - ok", ": none", " \u2013 nothing."])
+def test_agenda_with_a_verdict_on_an_item_gets_a_question(heading, remark):
+    text = f"{heading}1. Welcome\n2. Fees\n3. AOB{remark}"
+
+    assert classify_agenda("", text).kind is None
