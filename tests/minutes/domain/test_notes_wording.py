@@ -532,3 +532,17 @@ def test_everyone_may_be_listed_under_any_usual_label(label):
 )
 def test_choice_in_an_irregular_past_tense_is_suggested(text):
     assert [decision.text for decision in parse(f"{HEAD}{text}.").decisions] == [text]
+
+
+@pytest.mark.parametrize(
+    ("sentence", "is_decision"),
+    [
+        ("The main decision was to hold the workshop in April", True),
+        ("Our decision is that the fee stays", True),
+        ("The decision is to be taken in March", False),
+        ("The hardest decision was to close the ward", False),
+        ("Perhaps the decision is to wait for the call", False),
+    ],
+)
+def test_sentence_may_say_what_the_decision_was(sentence, is_decision):
+    assert ticked_decisions(f"{sentence}.") == ([sentence] if is_decision else [])

@@ -316,6 +316,7 @@ DECIDED = _any("""(?:we|it was|it
 IT_WAS_DECIDED = _any("""it (?:is|was|has been)
     (?:(?:[a-z]+ly|also|then|therefore|further) ){0,2}(?:decided|agreed),
     (?:a |the )?decision was (?:made|taken) (?:to|that),
+    ^(?:the|our) (?:main |only |final )?decision (?:is|was) (?:that|to(?! be)),
     il a ete (?:decide|convenu), (?:l'equipe|le groupe) a decide, nous avons decide,
     es wurde (?:beschlossen|vereinbart),
     (?:das team|die gruppe) (?:beschloss|hat beschlossen), wir haben beschlossen,
