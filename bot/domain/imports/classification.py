@@ -56,6 +56,9 @@ def without_covering_note(text: str) -> str:
 
 
 def _brings_practice(text: str) -> bool:
+    # Taking a large table apart would use up the time that its parser is allowed.
+    if len(text) > LIMITS["description"]:
+        return False
     omitted, body = split_covering_note(text)
     note = " ".join([*omitted, *split(body[:_HEAD])[:1]])
     is_announced = _SENDS_PRACTICE.search(note) and not _SENDS_NOTES.search(note)

@@ -4,6 +4,7 @@ import pytest
 
 from bot.domain.common.files.content import ContentKind
 from bot.domain.common.files.documents import Document, TextBlock
+from bot.domain.imports.classification import without_covering_note
 from bot.domain.practices.extraction import extract_practice
 from bot.domain.practices.extraction.case_studies import extract_body
 from bot.domain.practices.extraction.practice import omitted_credits
@@ -321,3 +322,10 @@ def test_subject_is_the_title_if_it_names_the_practice(subject, own_title, title
 )
 def test_emailed_practice_is_not_taken_for_notes(text, kind):
     assert classify("", text.encode()).kind is kind
+
+
+def test_text_that_is_too_long_for_a_practice_is_not_taken_apart():
+    text = REPLY.replace(STORY, f"{STORY}\n" * 300)
+
+    assert without_covering_note(REPLY) == STORY
+    assert without_covering_note(text) == text

@@ -71,8 +71,8 @@ def split_covering_note(text: str) -> tuple[list[str], str]:
     kept = _with_story(messages)
     subject = emails.field_of(kept[0].header, emails.SUBJECT)
     body = "\n\n".join(message.text for message in kept)
-    has_title = split_title(sections_of(body))[0]
-    title = "" if has_title else _title_in(subject)
+    needs_title = subject and not split_title(sections_of(body))[0]
+    title = _title_in(subject) if needs_title else ""
     # Sentences come first, as the author should check them and may see only the start.
     omitted = [part for each in kept for part in (each.opening, each.farewell)]
     for message in messages:

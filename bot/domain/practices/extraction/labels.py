@@ -19,6 +19,8 @@ _MAX_LABEL_WORDS = 4
 
 def with_plain_labels(lines: Sequence[str]) -> list[str]:
     """Rewrite "1) Results: …" and "Results - …" as "Results: …"."""
+    if not any(map(_style, filter(None, map(_LINE.fullmatch, lines)))):
+        return [*lines]
     parts = [_part(lines, at) for at in range(len(lines))]
     story = [part for part in parts if part and topic_of(part["label"]) in _STORY]
     topics = [topic_of(part["label"]) for part in story]
