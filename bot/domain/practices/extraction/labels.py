@@ -19,7 +19,9 @@ _MAX_LABEL_WORDS = 4
 
 def with_plain_labels(lines: Sequence[str]) -> list[str]:
     """Rewrite "1) Results: …" and "Results - …" as "Results: …"."""
-    if not any(map(_style, filter(None, map(_LINE.fullmatch, lines)))):
+    # Looking up each line's topic is slow, and most texts have nothing to rewrite.
+    matches = (_LINE.fullmatch(line) for line in lines)
+    if not any(match and _style(match) for match in matches):
         return [*lines]
     parts = [_part(lines, at) for at in range(len(lines))]
     story = [part for part in parts if part and topic_of(part["label"]) in _STORY]
