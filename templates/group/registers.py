@@ -6,12 +6,14 @@ from typing import Any
 from slack_sdk.models.blocks import (
     Block,
     ButtonElement,
+    ExternalDataSelectElement,
     InputBlock,
     PlainTextInputElement,
     PlainTextObject,
 )
 from slack_sdk.models.views import View
 
+from bot.domain.common.places import country_names
 from bot.domain.common.records import (
     Country,
     Day,
@@ -24,6 +26,7 @@ from bot.domain.group.registers import EditResult, RecordCard, RecordList
 from templates.common import fields, forms, pagination
 from templates.common.expandable import ExpandableModal
 from templates.common.forms import RecordModalState
+from templates.common.long_menus import LONG_MENUS
 from templates.common.messages import Confirm, Post, button, fallback_text, row
 from templates.common.text import mrkdwn, safe_url, truncate
 from templates.common.words import count, country, long_date
@@ -196,8 +199,17 @@ def card(
 
 
 def with_name(blank: View, name: str) -> View:
-    """Enter a name in a blank form, whose first text field is the record's name."""
-    elements = (getattr(block, "element", None) for block in blank.blocks or ())
-    first = next(e for e in elements if isinstance(e, PlainTextInputElement))
+    """Enter a name in a blank form, whose first text field is the record's name.
+
+    A country after the name goes into the form's country menu, if it has one.
+    """
+    blocks = (block for block in blank.blocks or () if isinstance(block, InputBlock))
+    elements = {block.block_id: block.element for block in blocks}
+    menu = elements.get("country")
+    bare_name, code = country_names.split_country(name)
+    if code and isinstance(menu, ExternalDataSelectElement):
+        menu.initial_option = LONG_MENUS["country"].option(code)
+        name = bare_name
+    first = next(e for e in elements.values() if isinstance(e, PlainTextInputElement))
     first.initial_value = name[: first.max_length] or None
     return blank

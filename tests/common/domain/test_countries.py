@@ -4,6 +4,7 @@ from importlib.resources import files
 
 import pytest
 
+from bot.domain.common.places import country_names
 from bot.domain.common.places.countries import CONTINENTS, COUNTRIES, from_nuts_prefix
 
 
@@ -43,3 +44,39 @@ def test_names_are_unique_and_fit_menu():
 )
 def test_nuts_prefix_gives_country_code(nuts, country):
     assert country == from_nuts_prefix(nuts)
+
+
+@pytest.mark.parametrize(
+    ("text", "code"),
+    [
+        ("Baltic Health, Estonia", "EE"),
+        ("Baltic Health,estonia", "EE"),
+        ("Baltic Health (Estonia)", "EE"),
+        ("Baltic Health - Eesti", "EE"),
+        ("Baltic Health, the Netherlands", "NL"),
+        ("Baltic Health (Czech Republic)", "CZ"),
+        ("Baltic Health, UK", "GB"),
+    ],
+)
+def test_country_is_split_from_a_name(text, code):
+    assert country_names.split_country(text) == ("Baltic Health", code)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Health Cluster Portugal",
+        "Health, Care and Sport Norway",
+        "Medicon Valley (Denmark, Sweden)",
+        "BioCon (Northern Germany)",
+        "Medtech, S.A.",
+        "Estonian Smart Technologies (EST)",
+        "Health Hub-Austria",
+        "Health ( )",
+        "(Estonia)",
+        "Estonia",
+        "",
+    ],
+)
+def test_name_without_a_separate_country_stays_whole(text):
+    assert country_names.split_country(text) == (text, "")

@@ -126,6 +126,25 @@ def test_chair_adds_cluster_and_errors_keep_input(slack, convenor):
     assert slack.complaints == []
 
 
+@pytest.mark.parametrize("typed", ["Baltic Health, Estonia", "Baltic Health (Estonia)"])
+def test_country_after_a_new_clusters_name_is_selected(slack, convenor, typed):
+    chair = slack.person("UCHAIR")
+
+    open_form(slack, chair, f"clusters add {typed}")
+
+    assert input_value(chair, "name") == "Baltic Health"
+    assert input_value(chair, "country") == "EE"
+    assert chair.submit().errors == {}
+
+
+def test_form_without_a_country_keeps_the_whole_name(slack, convenor):
+    chair = slack.person("UCHAIR")
+
+    open_form(slack, chair, "networks add EIT Health, Spain")
+
+    assert input_value(chair, "name") == "EIT Health, Spain"
+
+
 def test_duplicate_submission_adds_one_cluster(slack, convenor):
     chair = slack.person("UCHAIR")
     open_form(slack, chair, "clusters add")

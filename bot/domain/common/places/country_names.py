@@ -5,6 +5,7 @@ and common unofficial names added. Names that differ only in accents are listed 
 (see ``bot.domain.common.names``).
 """
 
+import re
 from collections.abc import Sequence
 from functools import cache
 
@@ -154,6 +155,10 @@ VA VAT, Holy See, Vatikan, Vatikanstaten, Vatikanstadt, Vatikano, Ciudad del Vat
   Vaticaanstad, Watykan, Cidade do Vaticano, Statul Cetății Vaticanului
 US USA, United States of America, America
 """
+_TRAILING_COUNTRY = re.compile(
+    r"(.*\S)(?:, ?| [-\u2013] )([^,()]+)|(.*\S) ?\(([^()]+)\)"
+)
+_USUAL_ABBREVIATIONS = {"UK", "USA"}
 
 
 def find_codes(text: str) -> Sequence[str]:
@@ -171,6 +176,23 @@ def is_country(text: str) -> bool:
     if _is_code(text):
         return bool(find_codes(text))
     return bool(names.find_in_text(text, _index(), is_whole=True))
+
+
+def split_country(text: str) -> tuple[str, str]:
+    """Split "Baltic Health, Estonia" or "Baltic Health (Estonia)" into name and code.
+
+    A text that doesn't end like this is returned whole, with an empty code.
+    """
+    match = _TRAILING_COUNTRY.fullmatch(text)
+    if match is None:
+        return text, ""
+    name, place = (part.strip() for part in match.groups() if part)
+    place = place.removeprefix("the ")
+    # "SA" or "EST" is more likely a legal form or an acronym.
+    is_name = place.replace(".", "")[3:] or place in _USUAL_ABBREVIATIONS
+    if is_name and is_country(place):
+        return name, find_codes(place)[0]
+    return text, ""
 
 
 def _is_code(text: str) -> bool:
