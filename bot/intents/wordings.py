@@ -62,6 +62,24 @@ _ORGANISED_VOTE = re.compile(
     r"(?i)\b(?:organi[sz]e|schedule|plan|arrange|set up|hold) (?:an?|the) "
     r"(?:(?!meeting|call|to )[\w-]+ )?(?:ballot|vote)\b(?! (?:meeting|call|session))"
 )
+# With a time or one of these words, the clause is more than a subject.
+_SUBJECT_WORD = (
+    r"(?!(?:that|which|and|it|before|after|about|when|qu[ei]|che|dat|któr\w+) "
+    r"|\d+ ?[ap]m)[\w'\u2019-]+ "
+)
+_ENDS = (
+    r"(?:ends|ended|closes|expire[sd]|(?:will|should) (?:end|close|expire)"
+    r"|(?:is|are|was) due|(?:runs|(?:is|are) open) (?:until|till)"
+    r"|endet|schließt|se termine|termina|cierra|scade|chiude|sluit|eindigt|kończy się)"
+)
+_DEADLINE = r"(?:deadline|closing date|due date)(?::| (?:for|is|was|on|at|\d+|\w+day))"
+# A day and a time are enough for the classifier to see a new meeting. Another clause
+# may still ask for one.
+_STATED_DEADLINE = re.compile(
+    r"(?i)(?!.*\b(?:schedule|meet|series)\b)"
+    rf"(?:\w+[,:] )?(?:{_SUBJECT_WORD}){{,8}}(?:{_ENDS}|{_DEADLINE})(?= )"
+    r"(?!.*[,.;] .*\b(?:meet|call|talk|treff|r[eéi]uni|vergader|spotka))"
+)
 # The previous owner's name would be taken for the new one's.
 _TAKE_OVER = re.compile(
     r"(?i)(?:I(?:['\u2019]ll| will| can| could)?|let me|(?:can|could|may) I) "
@@ -165,6 +183,8 @@ def is_denied(intent: Intent | None, line: str) -> bool:
         return True
     if intent.name == "/sig leave":
         return bool(_FROM_MEETING.search(line) or _NEGATED.search(line))
+    if intent.name == "/meeting schedule" and _STATED_DEADLINE.match(line):
+        return True
     if denial := _DENIED_BY.get(intent.name):
         return bool(denial.search(line)) and not changes_length(line)
     return intent.effect is Effect.DESTROYS and bool(_NEGATED.search(line))

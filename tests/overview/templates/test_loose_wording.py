@@ -973,3 +973,50 @@ def test_choices_name_a_member_who_is_mentioned():
     labels = [each.label for each in recognise(text, CATALOGUE, COLLEAGUES).choices]
 
     assert any("@Clara Muster has" in decode_slack(label) for label in labels)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "the survey ends at 17:00",
+        "The survey closes on Friday at 17:00",
+        "the vote will end on 9 March at 17:00",
+        "FYI, the 2027 survey ends at 17:00 today",
+        "the poll closes tomorrow at 12:00, please answer",
+        "the call for proposals closes on 9 March at 17:00",
+        "registration for the meeting closes on Friday at 17:00",
+        "the report is due on Friday at 12:00",
+        "the consultation runs until Friday 17:00",
+        "the link expires at 17:00",
+        "The deadline for comments is 9 March at 17:00",
+        "deadline 9 March 17:00",
+        "die Umfrage endet um 17:00",
+        "le sondage se termine à 17:00",
+        "la encuesta termina a las 17:00",
+        "il sondaggio scade alle 17:00",
+        "de enquête sluit om 17:00",
+        "ankieta kończy się o 17:00",
+    ],
+)
+def test_deadline_is_no_request_for_a_meeting(text):
+    assert not [line for line in offered(text) if line.startswith("/meeting schedule")]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "workshop on 9 March, starts at 14:00, ends at 17:00",
+        "Kick-off 9 March 14:00 ends 16:00",
+        "workshop on 9 March at 14:00 that ends at 17:00",
+        "Steering group closed meeting 9 March 14:00",
+        "the survey ends on Friday so schedule a meeting on Monday at 10:00",
+        "schedule a meeting on 9 March at 14:00 about the deadline",
+        "Deadline review on 9 March at 14:00",
+        "can we talk on Friday at 10 before the survey closes",
+        "the survey ends soon, let's meet on Friday at 10:00",
+        "schedule the end of year meeting on 9 December at 14:00",
+        "organise une réunion vendredi qui se termine à 17:00",
+    ],
+)
+def test_request_for_a_meeting_may_mention_an_end(text):
+    assert offered(text)[0].startswith("/meeting schedule")
