@@ -7,7 +7,8 @@ from bot.domain.common.capitals import CAPITALISED
 from bot.intents.long_requests import without_letter_form
 from bot.intents.slots import REFERENCE
 
-_MAX_ACTIONS = 10
+# Each one is previewed in a message of its own.
+MAX_NEW_ACTIONS = 10
 _HEADING = re.compile(
     r"(?i)(?:\w+[,!] )?(?:(?:can|could) you )?(?:please )?"
     r"(?:(?:add|create) (?:these|the following|two|three|four|some)(?: new)?"
@@ -53,5 +54,4 @@ def _is_new_action(entry: str) -> bool:
 
 def _entries(text: str) -> list[str]:
     lines = _NEXT_ASSIGNMENT.sub("\\1\n", _BULLET.sub("", text)).split("\n")
-    entries = [line.strip() for line in lines if line.strip()]
-    return [] if entries[_MAX_ACTIONS:] else entries
+    return [line.strip() for line in lines if line.strip()]

@@ -12,7 +12,11 @@ from bot.domain.common.permissions import Permission
 from bot.domain.common.text import MENTION, decode_slack
 from bot.domain.meetings.views import MeetingFilter
 from bot.intents import catalogue, slots, subjects
-from bot.intents.action_lists import announced_actions, assigned_actions
+from bot.intents.action_lists import (
+    MAX_NEW_ACTIONS,
+    announced_actions,
+    assigned_actions,
+)
 from bot.intents.choices import Invocation, Recognition
 from bot.intents.compound_requests import has_reply_to_meeting, split_requests
 from bot.intents.context import Context
@@ -127,6 +131,10 @@ def answer_sentence(command: str, request: Request, text: str) -> None:
 
 def _propose_each(request: Request, tasks: list[str]) -> None:
     """Preview each task as a new action, whatever else its words might ask for."""
+    if len(tasks) > MAX_NEW_ACTIONS:
+        # Slack doesn't keep the text of a command.
+        request.reply(conversation.too_many_actions(tasks))
+        return
     for task in tasks:
         add = Invocation("/action", f"add {task}")
         request.run_guarded(partial(_run, request, add))
@@ -237,7 +245,10 @@ def answer_bare(command: str, request: Request, _: str) -> None:
 
 def _find_group_and_answer(request: Request, words: str) -> None:
     groups = possible_groups(request.args, request.deps)
-    if len(groups) > 1:
+    # Checked first, as the buttons that ask for the group can't hold such a list.
+    if groups and len(announced_actions(words)) > MAX_NEW_ACTIONS:
+        request.reply(conversation.too_many_actions())
+    elif len(groups) > 1:
         request.reply(conversation.group_question(groups, words))
     elif groups:
         _answer_in(request, groups[0].id, words)

@@ -14,11 +14,12 @@ from bot.domain.common.words import is_query
 from bot.domain.group.members import Roster
 from bot.domain.group.models import Sig
 from bot.intents import catalogue
+from bot.intents.action_lists import MAX_NEW_ACTIONS
 from bot.intents.choices import Choice, Invocation, Recognition
 from templates.common import buttons, forms, menus
 from templates.common.help import Help
 from templates.common.messages import Post, button, paragraph
-from templates.common.text import mrkdwn, plain, truncate
+from templates.common.text import mrkdwn, plain, split_for_sections, truncate
 from templates.group.members import member_name
 from templates.group.picker import group_modal
 from templates.imports.uploads import reclassify_button
@@ -28,6 +29,7 @@ IN_GROUP = "home_in_group"
 _MAX_LABEL = 75
 _MAX_OPTIONS = 100
 _MAX_BUTTONS = 20
+_MAX_SECTIONS = 40
 _MAX_TEXT = 200
 _MAX_TOPIC_WORDS = 4
 # Slack allows 2,000 characters in a button's value.
@@ -48,6 +50,10 @@ _ABOUT = (
 _HOW_TO_UNDO = (
     "What would you like to undo? Select *Undo* under my confirmation, or tell me its "
     "number, for example “undo P-4”, “undo R-3” or “reopen A-13”."
+)
+_TOO_MANY_ACTIONS = (
+    f"I can add up to {MAX_NEW_ACTIONS} actions at a time, so I haven't saved any of "
+    "these. Please split the list and send each part separately."
 )
 _COURTESIES = {
     catalogue.THANKS: "You're welcome!",
@@ -103,6 +109,12 @@ def small_talk(sig: Sig, intent: str) -> Post:
     if intent in _COURTESIES:
         return paragraph(_COURTESIES[intent])
     return _with_shortcuts(sig, f"{_ABOUT.format(mrkdwn(sig.name))}\n{_EXAMPLES}")
+
+
+def too_many_actions(tasks: Sequence[str] = ()) -> Post:
+    """Refuse a long list of new actions, and return ``tasks`` to their author."""
+    pieces = split_for_sections(decode_slack("\n".join(tasks))) if tasks else []
+    return Post.of(_TOO_MANY_ACTIONS, map(mrkdwn, pieces[:_MAX_SECTIONS]))
 
 
 def confirmation(

@@ -164,6 +164,40 @@ def test_each_listed_action_is_previewed_and_saved(slack, convenor, people, is_c
     assert saved == {("book the room", 3), ("print the flyer", 5)}
 
 
+def numbered_tasks(count):
+    return [f"@other to book room {number} by 3 May" for number in range(count)]
+
+
+@pytest.mark.parametrize("separator", ["\n- ", "; "])
+def test_message_with_too_many_actions_is_told_the_limit(slack, people, separator):
+    member = people[0]
+    channel = slack.workspace.direct_channel(member.id).id
+
+    member.say(channel, f"New actions: {separator.join(numbered_tasks(11))}")
+
+    slack.wait_until(lambda: messages_with(member, channel, "up to 10 actions"))
+    assert messages_with(member, channel, PROMPT) == []
+
+
+def test_command_with_too_many_actions_gives_them_back(slack, people):
+    tasks = "\n".join(numbered_tasks(11))
+
+    answer = run_command(slack, people[0], "/action", tasks, "up to 10 actions")
+
+    assert str(answer.blocks).count("to book room") == 11
+    assert "UOTHER" not in str(answer.blocks)
+    assert people[0].view is None
+
+
+def test_ten_actions_are_all_previewed(slack, people):
+    member = people[0]
+    channel = slack.workspace.direct_channel(member.id).id
+
+    member.say(channel, "\n".join(["New actions:", *numbered_tasks(10)]))
+
+    slack.wait_until(lambda: len(messages_with(member, channel, PROMPT)) == 10)
+
+
 def test_listed_action_is_not_taken_for_another_request(slack, people):
     member = people[0]
     channel = slack.workspace.direct_channel(member.id).id

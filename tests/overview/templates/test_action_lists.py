@@ -33,7 +33,7 @@ def test_announced_list_may_be_separated_by_commas():
         f"New actions:\n- {ROOM}\nDecisions:\n- No fee",
         f"New actions:\n- {ROOM}\nDecision: no fee",
         f"New actions:\n- {ROOM}\n\nWe had a long talk about the fee.",
-        "New actions:" + f"\n- {ROOM}" * 11,
+        "New actions:" + f"\n- {ROOM}" * 11 + "\nDecision: no fee",
         "New actions:",
     ],
 )
