@@ -245,10 +245,7 @@ def answer_bare(command: str, request: Request, _: str) -> None:
 
 def _find_group_and_answer(request: Request, words: str) -> None:
     groups = possible_groups(request.args, request.deps)
-    # Checked first, as the buttons that ask for the group can't hold such a list.
-    if groups and len(announced_actions(words)) > MAX_NEW_ACTIONS:
-        request.reply(conversation.too_many_actions())
-    elif len(groups) > 1:
+    if len(groups) > 1:
         request.reply(conversation.group_question(groups, words))
     elif groups:
         _answer_in(request, groups[0].id, words)

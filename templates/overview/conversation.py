@@ -30,7 +30,6 @@ _MAX_LABEL = 75
 _MAX_OPTIONS = 100
 _MAX_BUTTONS = 20
 _MAX_SECTIONS = 40
-_MAX_TEXT = 200
 _MAX_TOPIC_WORDS = 4
 # Slack allows 2,000 characters in a button's value.
 _MAX_VALUE = 1900
@@ -54,6 +53,10 @@ _HOW_TO_UNDO = (
 _TOO_MANY_ACTIONS = (
     f"I can add up to {MAX_NEW_ACTIONS} actions at a time, so I haven't saved any of "
     "these. Please split the list and send each part separately."
+)
+_TOO_LONG_TO_ASK = (
+    "You're in several groups, and this message is too long for me to ask which one "
+    "you mean. Please send it in shorter parts, or mention me in the group's channel."
 )
 _COURTESIES = {
     catalogue.THANKS: "You're welcome!",
@@ -111,9 +114,9 @@ def small_talk(sig: Sig, intent: str) -> Post:
     return _with_shortcuts(sig, f"{_ABOUT.format(mrkdwn(sig.name))}\n{_EXAMPLES}")
 
 
-def too_many_actions(tasks: Sequence[str] = ()) -> Post:
+def too_many_actions(tasks: Sequence[str]) -> Post:
     """Refuse a long list of new actions, and return ``tasks`` to their author."""
-    pieces = split_for_sections(decode_slack("\n".join(tasks))) if tasks else []
+    pieces = split_for_sections(decode_slack("\n".join(tasks)))
     return Post.of(_TOO_MANY_ACTIONS, map(mrkdwn, pieces[:_MAX_SECTIONS]))
 
 
@@ -211,10 +214,12 @@ def welcome(sig: Sig) -> Post:
 
 
 def group_question(groups: Sequence[Sig], text: str) -> Post:
-    """Ask which of their groups a message is about."""
+    """Ask which of their groups a message is about, if a button can hold it."""
+    if len(json.dumps(text)) > _MAX_VALUE:
+        return Post.of(_TOO_LONG_TO_ASK)
     elements = []
     for index, sig in enumerate(groups[:_MAX_BUTTONS]):
-        value = json.dumps({"g": sig.id, "a": truncate(text, _MAX_TEXT)})
+        value = buttons.value_of(sig.id, text)
         elements.append(
             button(plain(sig.name, _MAX_LABEL), f"{IN_GROUP}_{index}", value)
         )

@@ -310,6 +310,7 @@ def test_conversation_replies_are_valid_messages():
         joining.join_prompt(SIG, asks_cluster=True),
         conversation.welcome(SIG),
         picker.NO_GROUP,
+        conversation.group_question(groups, "x" * 1800),
         conversation.group_question(groups, "x" * 5000),
     ):
         playground_validation.check_blocks(post.content()["blocks"])

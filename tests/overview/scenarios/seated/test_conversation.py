@@ -230,6 +230,37 @@ def test_member_of_several_groups_is_asked_which(slack, convenor, sig, meeting):
     assert slack.complaints == []
 
 
+def in_two_groups(slack, db):
+    with db.begin() as session:
+        second = sigs.add(session, Sig(name="Second"))
+        sigs.bind(session, second.id, team_id=TEAM, channel_id="CELSE")
+    assign_role(db, "CELSE", "UMEMBER", Role.MEMBER, "PT")
+    return slack.person("UMEMBER")
+
+
+def new_actions(task):
+    lines = (f"- me to {task} number {n} by 3 May" for n in range(8))
+    return "\n".join(["New actions:", *lines])
+
+
+def test_question_about_the_group_keeps_the_whole_message(slack, convenor, sig):
+    member = in_two_groups(slack, convenor.deps.db)
+    send_dm(slack, member, new_actions("book the room"))
+
+    member.press(wait_for_dm(slack, member, "Which one do you mean?"), "Second")
+
+    wait_for_dm(slack, member, "room number 7")
+
+
+def test_message_that_no_button_can_hold_is_refused(slack, convenor, sig):
+    member = in_two_groups(slack, convenor.deps.db)
+
+    send_dm(slack, member, new_actions(f"book the {'very ' * 50}large room"))
+
+    assert "button" not in str(wait_for_dm(slack, member, "too long").blocks)
+    assert slack.complaints == []
+
+
 def test_reply_buttons_keep_their_group(slack, convenor, sig):
     db = convenor.deps.db
     with db.begin() as session:
