@@ -13,6 +13,7 @@ from bot.domain.minutes.notes.vocabulary import mentions
 from bot.domain.minutes.task_results import (
     FINISHED,
     HAS_SEVERAL,
+    ON_THE_SITE,
     is_refused,
     results_of,
     states_drop,
@@ -57,13 +58,14 @@ _FRACTION = (
 _IN_PLACE = any_of(r"""in(?! on| the middle| touch| contact| charge), out, up, through,
     available, working(?! on), there(?=\W*$)""")
 _OUTCOME = any_of(rf"""{signals.PAST}, {vocabulary.DONE}, ready, live, online, ok,
-    (?<=: )yes(?=\W*$),
+    (?<=: )yes(?=\W*$), {ON_THE_SITE},
     ha(?:s|ve) (?:now |them )?all, final(?![ -]\w),
     (?:is|are|been) (?:now |all |finally |already )?{_IN_PLACE}""")
 # These finish some kinds of task, and say nothing about any other.
 _POSSIBLE_RESULT = any_of(rf"""we (?:now )?have an? \w+(?= for |:|\W*$),
     (?:was|been) in touch, up to date, exists, {HAS_SEVERAL}""")
 _UNFINISHED = any_of(rf"""{signals.CHANGE}, (?<!the ){vocabulary.OPEN}(?<!new),
+    nothing \w+ (?:yet|so far),
     rest, out of time, on hold, \d\d? ?% (?:ready|{FINISHED}),
     (?:is|are|still|just|only) missing, missing (?:is|are),
     remain\w*, waiting, half\w*, partly, working on, no (?:time|progress), not yet,
@@ -71,9 +73,8 @@ _UNFINISHED = any_of(rf"""{signals.CHANGE}, (?<!the ){vocabulary.OPEN}(?<!new),
     (?:by|to|until|till|within|before) (?:the )?(?:end|{signals.DAY})""")
 # In a later sentence, these are more often about the result: "It is still cheap".
 _SETBACK = any_of(rf"""(?<!all )but, however, except, apart from, still, yet, lacks?,
-    nearly, missing,
-    almost, late, behind, started, beg[au]n, busy, stuck, underway, barely, slow(?:ly)?,
-    was (?:planned|due|scheduled),
+    nearly, missing, almost, late, overdue, behind, started, beg[au]n, busy, stuck,
+    underway, barely, slow(?:ly)?, was (?:planned|due|scheduled),
     forgot(?:ten)?, sorry, tried, supposed to, keeps \w+ing, next (?:week|month),
     (?:could|did|has|have) ?n[o\u2019']t,
     \w+ (?:of|from) (?:the )?(?!{signals.DAY})(?:\d\d?|three|four|five|six|ten)""")

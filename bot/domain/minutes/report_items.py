@@ -20,7 +20,7 @@ _LABELLED_PROMISE = re.compile(r"[^:]{1,60}: will be \w+")
 # Such a task has no object of its own, at most the topic that it was found under.
 _CONTINUATION = re.compile(
     r"(?:Do|Finish|Complete|Have)(?: it| them)?(?: instead)?(?= \(| of |$)"
-    r"|Deliver(?= \(|$)"
+    r"|Deliver(?= \(|$)|Pick (?:it|this|that) up(?= again)"
     r"|Get (?=until |till |\w+ more (?:week|month)|another (?:week|month))"
 )
 _LABELLED_ENTRY = re.compile(

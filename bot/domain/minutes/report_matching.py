@@ -8,6 +8,7 @@ from bot.domain.minutes.drafts import NotesItem
 from bot.domain.minutes.notes.vocabulary import mentions
 from bot.domain.minutes.report_items import verb_of
 from bot.domain.minutes.report_passages import Passage, Sentence
+from bot.domain.minutes.task_results import FINISHED
 from bot.domain.minutes.task_words import (
     main_stems,
     names_other_part,
@@ -27,11 +28,13 @@ _ENOUGH = 2
 _CITED = 100
 _AS_NOUN = (
     r"the {stem}(?:\w+n|is|\w*ing(?! \w))|{stem}\w*ions?|^{stem}\w*ing (?:by|is|was)"
+    r"|^(?:the|both|all) {stem}\w* (?:is|are|was|were)"
 )
 _LABEL = re.compile(r"(\w+(?: \w+){1,3}): ")
 _SUBJECT = re.compile(r"the (\w+(?: \w+){0,2}?) (?:is|are|was|were|has|have) ")
 _SUBJECT_OF_STATE = re.compile(
-    r"(\w+(?: \w+){0,3}?)(?:(?::| -) \w+\W*$| (?i:ok)\W*$| will be )"
+    r"(?:Both |All )?(\w+(?: \w+){0,3}?)"
+    rf"(?:(?::| -) \w+\W*$| (?i:ok)\W*$| will be | (?:is|are) {FINISHED}\W*$)"
 )
 
 

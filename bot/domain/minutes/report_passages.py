@@ -43,6 +43,7 @@ _NEXT_SUBJECT = re.compile(
     rf"(?<=,) (?=and the |(?:and|but|while) {CAPITAL}\w)"
     r"| (?=and the \w+(?: \w+){0,3} (?:is|are|ha(?:s|ve)) )"
     r"| (?=(?:and|so) (?:we|the group|the team) (?:agreed|decided|approved|chose) )"
+    r"| (?=and (?:(?:it|they|the \w+) (?:was |were )?)?approved\b)"
     rf"| (?=(?:and|but|while) (?:{CAPITALISED} ){{1,2}}"
     rf"(?:has|is|still|{signals.PAST})\b)"
 )
@@ -278,12 +279,19 @@ def _is_new(item: NotesItem) -> bool:
 def _passages(line: Sequence[Sentence]) -> Iterator[Passage]:
     """Yield each sentence with those that continue it, if they state any progress."""
     for start, first in enumerate(line):
-        if first.is_other_business:
+        if first.is_other_business and not _only_may_decide(first):
             continue
         following = line[start + 1 : start + _MAX_SENTENCES]
         passage = [first, *takewhile(partial(_continues, first), following)]
         if any(each.has_status for each in passage[:2]):
             yield passage
+
+
+def _only_may_decide(sentence: Sentence) -> bool:
+    """Whether a sentence such as "The date is fixed" is at most a decision as well."""
+    is_guess = all(item.is_decision and not item.selected for item in sentence.items)
+    looks_ahead = mentions(f"will|{NEXT_DATE}", sentence.text)
+    return bool(sentence.items) and is_guess and not looks_ahead
 
 
 def _continues(first: Sentence, later: Sentence) -> bool:

@@ -24,7 +24,7 @@ from bot.domain.minutes.report_items import continues_task, verb_of
 from bot.domain.minutes.report_matching import assign, evidence_for
 from bot.domain.minutes.report_passages import Passage, Sentence, read_passages
 from bot.domain.minutes.summaries import finished_by_summary, is_summary_of_topic
-from bot.domain.minutes.task_words import stems
+from bot.domain.minutes.task_words import is_subject_of, stems
 
 _APPROVED = "approved|adopted|accepted|confirmed|agreed|ok"
 _WHICH_MINUTES = re.compile(rf"(?i)\b(?:M-\d+|{'|'.join(month_abbr[1:])})")
@@ -36,6 +36,9 @@ _CONVINCING = 3
 _UNDER_WAY = "still working on (?:it|this)|in progress|not (?:yet )?started"
 _FOR_ALL = {Progress.OPEN, Progress.PROBABLY_DROPPED}
 _PROBABLE = {Progress.PROBABLY_DONE, Progress.PROBABLY_DROPPED}
+_SEVERAL = re.compile(
+    r"(?i)(?:(?P<both>both)|all) (?P<subject>(?:\w+ ){0,2}\w+s) (?:are|were|have) "
+)
 _POSSESSIVE = re.compile(r"([\w-]+)['\u2019]s ")
 _OWNER_IN_LABEL = re.compile(rf" \(({CAPITAL}[\w -]{{1,40}})\)(?=:| - )")
 
@@ -107,7 +110,7 @@ def find_reports(
     for action, (first, *rest) in found:
         own = [first, *takewhile(lambda each: each not in starts, rest)]
         own = _without_next_topic(_before_next_task(own, action), action)
-        is_ambiguous = starts.count(first) > 1 and not first.singles_out(action)
+        is_ambiguous = not _is_meant(action, first, rivals=starts.count(first) - 1)
         report = _report(action, own, key_of)
         yield (
             replace(report, progress=Progress.UNCLEAR, is_cited=False)
@@ -119,6 +122,16 @@ def find_reports(
     for action, summary in finished_by_summary(sentences, actions, key_of):
         if action not in reported:
             yield Report(action=action, text=summary, progress=Progress.PROBABLY_DONE)
+
+
+def _is_meant(action: NotesItem, sentence: Sentence, *, rivals: int) -> bool:
+    """Whether a sentence is about an action, although it fits ``rivals`` as well."""
+    if not rivals or sentence.singles_out(action):
+        return True
+    several = _SEVERAL.match(sentence.text)
+    if several is None or (several["both"] and rivals > 1):
+        return False
+    return is_subject_of(several["subject"], action.outcome.text)
 
 
 def _report(

@@ -23,6 +23,7 @@ _COMPLETED = "completed?|finished|finali[sz]ed|wrapped up"
 FINISHED = f"(?:done|{_COMPLETED})"
 _RECEIVED = any_of(rf"""rec(?:ei|ie)ved, arrived, c[ao]me in, delivered, handed in,
     {_IS}in(?! (?!now|and)\w), {_IS}there""")
+ON_THE_SITE = rf"{_IS}on (?:the|our) (?:web)?site"
 _PUBLISHED = any_of(f"published, live, online, uploaded, posted, {_IS}up(?! to| for)")
 _SENT = any_of(rf"""sent, circulated, distributed, shared, submitted, e?mailed,
     (?:went|gone) (?:out|round|around|off|in), {_IS}out(?! of| for)""")
@@ -42,7 +43,7 @@ _RESULTS = {
     "send circulate distribute share submit forward email provide deliver": (
         f"{_SENT}|{_RECEIVED}|launched"
     ),
-    "publish upload post": f"{_PUBLISHED}|launched|{_IS}out",
+    "publish upload post": f"{_PUBLISHED}|{ON_THE_SITE}|launched|{_IS}out",
     "launch": f"{_PUBLISHED}|{_SENT}",
     "open": f"{_COMPLETED}|{_PUBLISHED}|{_IS}open",
     _COLLECTS: f"{_COMPLETED}|got|collected|{_RECEIVED}|{HAS_SEVERAL}",

@@ -12,6 +12,7 @@ PREPOSITION = re.compile(" (?:of|for|from|to|into|in|on|at|with|about) ")
 _ASKS_FOR = re.compile(r"Ask (?:the )?\w+ for ")
 _OBJECT_IN_BRACKETS = re.compile(r"^(\w+) (?:it|them|him|her)\b.* \(([^()]+)\)$")
 _PRONOUNS = frozenset({"him", "them"})
+_PLURAL_OF_Y = re.compile(r"(?<=\w{2}[^aeiou])ies\b")
 _INTRO = re.compile(r"(?i)\bintro\b")
 _CHAPTER = re.compile(r"(?<![\w.])[Cc]h(?:ap)?(?:\.? |\.|(?=\d))")
 # A paper has several of each, and tells them apart by the word before or a number.
@@ -30,7 +31,7 @@ _NO_NAME = (
 def stems(text: str) -> set[str]:
     """Return the stems by which a report is compared with a task."""
     # Otherwise "cost" and "costs" differ, as a final t counts as a German ending.
-    words = keywords(_spelled_out(text))
+    words = keywords(_PLURAL_OF_Y.sub("y", _spelled_out(text)))
     return {word.removesuffix("t") for word in words - _PRONOUNS}
 
 

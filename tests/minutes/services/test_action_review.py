@@ -452,6 +452,8 @@ def test_everyone_is_present_if_the_notes_open_with_it(group):
         "meeting 12 february, all 2 was there": 2,
         "Everyone was there.": 2,
         "All 3 were there.": 0,
+        "All two clusters present.": 2,
+        "All three present.": 0,
         "Photos: all there.": 0,
         "All links are there.": 0,
         "Everyone was there except Quentin.": 0,

@@ -76,6 +76,20 @@ def test_task_whose_object_is_named_before_it(group, text, expected):
         ("The second offer is cheaper. He orders it this week.", []),
         ("They want a plan, so Piet writes the text.", ["Piet: Write the text"]),
         ("Piet is our guest speaker. He runs a small company.", []),
+        (
+            "Piet found a caterer. It costs 400 euros. He will book it this week.",
+            ["? Piet: Book it (caterer) 12/2"],
+        ),
+        (
+            "Anna rang the ministry. They like it. She will send our results.",
+            ["? Anna: Send our results"],
+        ),
+        (
+            "Piet showed a banner. It looks good. He orders it by 1 March.",
+            ["? Piet: Order it (banner) 1/3"],
+        ),
+        ("Piet showed a banner. The mayor likes it. He orders it by 1 March.", []),
+        ("Piet showed a banner. It is for Mr Vane. He orders it by 1 March.", []),
     ],
 )
 def test_task_whose_owner_is_named_before_it(group, text, expected):
@@ -99,6 +113,27 @@ def test_task_whose_owner_is_named_before_it(group, text, expected):
         (
             "Anna will write the summary, Piet reads, Zora agrees.",
             ["Anna: Write the summary, Piet reads, Zora agrees"],
+        ),
+        (
+            "Piet checks hotels, Anna trains.",
+            ["Piet: Check hotels", "Anna: Check trains"],
+        ),
+        (
+            "Piet will contact hospitals and Anna insurers, both by 1 March.",
+            ["Piet: Contact hospitals 1/3", "Anna: Contact insurers 1/3"],
+        ),
+        (
+            "Piet orders the banner, Anna catering.",
+            ["Piet: Order the banner", "Anna: Order catering"],
+        ),
+        (
+            "Piet will order the banner, Anna moderates.",
+            ["Piet: Order the banner, Anna moderates"],
+        ),
+        ("Piet checks hotels, Anna pays.", ["Piet: Check hotels, Anna pays"]),
+        (
+            "Piet will send members and Anna slides.",
+            ["Piet: Send members and Anna slides"],
         ),
     ],
 )
@@ -322,3 +357,151 @@ def test_a_choice_between_options_is_offered_as_a_decision(group, sentence):
     (found,) = offers(group, f"{sentence}.")
 
     assert found.endswith(f"Decision: {sentence}")
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Budget was sent and approved.",
+        "The budget was submitted and approved.",
+        "Anna sent the budget and it was approved by the board.",
+        "Anna sent the budget and the board approved it.",
+    ],
+)
+def test_approval_by_its_recipients_finishes_a_task_to_send_it(database, text):
+    found = offers(with_open(database, "Send the budget | Anna"), text)
+
+    assert [each for each in found if each[0] != "?"] == ["Done: Send the budget"]
+
+
+def test_approval_in_the_meeting_is_still_a_decision(group):
+    decision = "The budget was presented and approved"
+
+    assert offers(group, f"{decision}.") == [f"Decision: {decision}"]
+
+
+@pytest.mark.parametrize(
+    ("text", "finished"),
+    [
+        ("Both reviews are done.", ["Review chapter 1", "Review chapter 2"]),
+        ("All reviews are done.", ["Review chapter 1", "Review chapter 2"]),
+        (
+            "Both case studies are written.",
+            ["Write case study A", "Write case study B"],
+        ),
+        ("The check is done.", ["Check the references"]),
+        ("The review is done.", []),
+        ("Both reviews are nearly done.", []),
+        ("Not all reviews are done.", []),
+        ("All reviews are done except one.", []),
+        ("Both reviews will be done by 1 March.", []),
+        ("Both hospitals are booked.", []),
+        ("The review is done for both languages.", []),
+        ("The check is not done.", []),
+    ],
+)
+def test_report_names_tasks_by_one_word(database, text, finished):
+    group = with_open(
+        database,
+        "Review chapter 1 | Anna",
+        "Review chapter 2 | Piet",
+        "Write case study A | Anna",
+        "Write case study B | Piet",
+        "Check the references | Piet",
+        "Book a hospital in Ghent | Anna",
+        "Book a hospital in Lyon | Piet",
+        "Book a hospital in Graz | Zora",
+    )
+
+    assert offers(group, text) == [f"Done: {title}" for title in finished]
+
+
+@pytest.mark.parametrize(
+    "sentence",
+    [
+        "We decide to merge the two chapters",
+        "We ruled out a second day",
+        "We turned down the invitation",
+        "We came to the decision that one reminder is enough",
+        "OK, we go for one hour",
+        "The trip is off, we decided it costs too much",
+        "The newsletter goes quarterly, as agreed today",
+        "Voted 2 to 1 for Porto",
+        "Settled: no recordings",
+        "It's agreed that the results are published in full",
+        "Consensus that we stay with Teams",
+    ],
+)
+def test_plain_decision_is_ticked(group, sentence):
+    assert offers(group, f"{sentence}.") == [f"Decision: {sentence}"]
+
+
+@pytest.mark.parametrize(
+    "sentence",
+    [
+        "Outline approved",
+        "The outline was accepted",
+        "Everybody agreed with the outline",
+        "Compromise accepted by everyone",
+        "Looked at both venues and picked the library",
+        "After the vote we take variant B",
+        "We're sticking with Teams",
+        "Outcome: talks are recorded",
+        "Three case studies, not five. Agreed",
+        "Anna was elected co-chair",
+    ],
+)
+def test_possible_decision_is_suggested(group, sentence):
+    assert offers(group, f"{sentence}.") == [f"? Decision: {sentence}"]
+
+
+@pytest.mark.parametrize(
+    "sentence",
+    [
+        "The board approved our budget in December",
+        "They turned down the invitation",
+        "We decide on the venue in March",
+        "We decided this in December",
+        "We signed off with a joke",
+        "Voted for by most respondents: data access",
+    ],
+)
+def test_other_decision_is_not_ticked(group, sentence):
+    assert f"Decision: {sentence}" not in offers(group, f"{sentence}.")
+
+
+@pytest.mark.parametrize(
+    "sentence",
+    [
+        "The date is not yet agreed",
+        "The proposal was accepted by the funder",
+        "Selected clusters get a grant",
+    ],
+)
+def test_news_with_the_words_of_a_decision_is_not_suggested(group, sentence):
+    assert offers(group, f"{sentence}.") == []
+
+
+@pytest.mark.parametrize(
+    ("title", "text", "is_done"),
+    [
+        ("Upload the slides", "Slides are on the website now.", True),
+        ("Fix the date of the fair", "The date of the fair is fixed.", True),
+        ("Book the flights", "Piet looked at flights, nothing booked so far.", False),
+        ("Write the annex", "The annex is overdue, Piet apologised.", False),
+    ],
+)
+def test_short_report(database, title, text, is_done):
+    found = offers(with_open(database, f"{title} | Piet"), text)
+
+    assert [each for each in found if "Done: " in each] == [f"Done: {title}"] * is_done
+
+
+def test_picking_a_task_up_again_only_moves_its_date(database):
+    group = with_open(database, "Line up guests for the podcast | Zora")
+    text = (
+        "The podcast I was meant to be lining up guests for is on ice; "
+        "I'll pick that up again and have it sorted by 30 April."
+    )
+
+    assert offers(group, text) == ["A-1 Zora: Line up guests for the podcast 30/4"]

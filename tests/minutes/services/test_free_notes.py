@@ -7,7 +7,7 @@ on the tuning files; don't read the unseen ones, or their scores will mean nothi
 import json
 import shutil
 from collections import Counter
-from contextlib import closing
+from contextlib import closing, contextmanager
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -16,6 +16,7 @@ import pytest
 from bot.services.minutes.notes import answers
 
 from support.meetings.monthly_minutes import MonthlyGroup, owner_of, table
+from support.meetings.offers import first_name
 from support.meetings.scenarios_meetings import add_meeting_now
 
 # Saving all of the tuning notes twice takes over two minutes on an idle machine.
@@ -27,29 +28,29 @@ STATUSES = {"open": "open", "done": "done", "dropped": "cancelled"}
 # The most wrong results of each kind.
 LIMITS = {
     "tuning": {
-        "whole meeting": 74,
-        "done": 32,
-        "task": 25,
-        "extra": 23,
-        "decision": 20,
+        "whole meeting": 73,
+        "done": 31,
+        "task": 24,
+        "extra": 22,
+        "decision": 17,
         "dropped": 10,
         "new date": 10,
         "new owner": 3,
     },
     "unseen": {
-        "whole meeting": 31,
-        "done": 18,
+        "whole meeting": 30,
+        "done": 16,
         "task": 9,
         "extra": 9,
         "dropped": 5,
-        "decision": 5,
+        "decision": 4,
         "new date": 3,
         "open": 1,
     },
 }
 LIMITS_AS_TICKED = {
     "whole meeting": 43,
-    "done": 41,
+    "done": 40,
     "task": 23,
     "decision": 21,
     "new date": 16,
@@ -59,8 +60,23 @@ LIMITS_AS_TICKED = {
 }
 # The most single reports that are wrongly ticked, wrongly suggested and missed.
 REPORT_LIMITS = {
-    "reports_tuning": {"wrongly suggested": 10, "missed": 45},
-    "reports_unseen": {"wrongly suggested": 12, "missed": 49},
+    "reports_tuning": {"wrongly suggested": 10, "missed": 44},
+    "reports_unseen": {"wrongly suggested": 12, "missed": 48},
+}
+# The most wrong results of each kind on single lines.
+LINE_LIMITS = {
+    "lines_tuning": {
+        "task missed": 70,
+        "decision missed": 31,
+        "extra ticked": 21,
+        "extra suggested": 53,
+    },
+    "lines_unseen": {
+        "task missed": 48,
+        "decision missed": 22,
+        "extra ticked": 17,
+        "extra suggested": 26,
+    },
 }
 
 
@@ -124,13 +140,19 @@ def results_of(group, case, accept=accept_all):
     return [*results, ("whole meeting", all(is_right for _, is_right in results))]
 
 
+@contextmanager
+def new_group(template, engines, path):
+    shutil.copy(template, path)
+    with closing(engines.open(f"sqlite:///{path}")) as database:
+        group = MonthlyGroup(database, months=1)
+        add_meeting_now(database, group.group.sig.id, HELD_AT)
+        yield group
+
+
 def groups_for(name, template, engines, folder):
     """Yield each case with a group of its own."""
     for number, case in enumerate(cases_in(name)):
-        path = shutil.copy(template, folder / f"{number}.db")
-        with closing(engines.open(f"sqlite:///{path}")) as database:
-            group = MonthlyGroup(database, months=1)
-            add_meeting_now(database, group.group.sig.id, HELD_AT)
+        with new_group(template, engines, folder / f"{number}.db") as group:
             yield group, case
 
 
@@ -156,6 +178,35 @@ def reading_of(group, case):
             how = "ticked" if item.selected else "suggested"
             return how if item.status == STATUSES[case["status"]] else f"wrongly {how}"
     return "left open" if case["status"] == "open" else "missed"
+
+
+def line_readings(group, case):
+    """Yield what the preview does with each label of a line, and with anything else."""
+    notes = f"Present: Anna, Piet, Zora\n\nWe had a long talk.\n\n{case['text']}"
+    items = group.preview(2, notes).draft.items
+    left = [item for item in items if item.selected or item.is_untouched]
+    for label in case["tasks"]:
+        found = [item for item in left if is_task(item, label)]
+        yield f"task {how_offered(found)}"
+        left = [item for item in left if item not in found]
+    if case["decision"]:
+        found = [item for item in left if item.is_decision]
+        yield f"decision {how_offered(found)}"
+        left = [item for item in left if item not in found]
+    for item in left:
+        yield f"extra {how_offered([item])}"
+
+
+def is_task(item, label):
+    owner = "*" if label["owner"] == "All" else label["owner"]
+    has_word = label["word"].lower() in item.text.lower()
+    return has_word and owner in map(first_name, item.owners)
+
+
+def how_offered(items):
+    if not items:
+        return "missed"
+    return "ticked" if any(item.selected for item in items) else "suggested"
 
 
 def records_of(group):
@@ -191,6 +242,20 @@ def test_near_misses_are_read_no_worse_than_recorded(
     print(dict(sorted(readings.items())))  # noqa: T201
     for kind in ("wrongly ticked", "wrongly suggested", "missed"):
         assert readings[kind] <= REPORT_LIMITS[name].get(kind, 0), kind
+
+
+@pytest.mark.parametrize("name", LINE_LIMITS)
+def test_single_lines_are_read_no_worse_than_recorded(
+    name, migrated_sqlite, engines, tmp_path
+):
+    with new_group(migrated_sqlite, engines, tmp_path / "group.db") as group:
+        readings = Counter(
+            reading for case in cases_in(name) for reading in line_readings(group, case)
+        )
+
+    print(dict(sorted(readings.items())))  # noqa: T201
+    for kind, limit in LINE_LIMITS[name].items():
+        assert readings[kind] <= limit, kind
 
 
 def test_resent_notes_leave_the_records_as_they_are(migrated_sqlite, engines, tmp_path):

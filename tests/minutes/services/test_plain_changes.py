@@ -99,7 +99,7 @@ def test_someone_elses_task_after_a_delay_is_a_new_action(group, task):
     group.save(2, f"Registration page not ready. Anna will {task} by 20 February.")
 
     assert page_of(group) == ("Piet Sousa", date(2027, 2, 1), "open")
-    assert group.actions()[2].title.lower() == task
+    assert group.actions()[2].title.lower() == f"{task} (registration page not ready)"
 
 
 def test_unsettled_change_or_another_date_is_not_ticked(group):

@@ -57,7 +57,7 @@ _RAISED = rf"\b{vocabulary.RAISED}(?: on| am)?:? $"
 _BY_NEXT_MEETING = re.compile(
     r"(?:(?:,? (?:by|until|before)|,(?: for)?| [-\u2013\u2014]) "
     r"(?:the )?next (?:meeting|call)"
-    r"| \((?:(?:by|before|for) )?(?:the )?next meeting\)"
+    r"| \((?:(?:by|before|for|until) )?(?:the )?next (?:meeting|time)\)"
     r"| (?:for|by) next time|, no (?:date|deadline)(?: yet)?)"
     r"(?=[).]*$|\. \([^()]+\)$)"
 )
@@ -69,6 +69,7 @@ _BEFORE_RESPONSE = re.compile(r"[,;] (?=(?:comments|feedback|replies|answers|inp
 _OPENS_REMARK = vocabulary.NOT_NAMES - vocabulary.ARTICLES
 # Before anything but "we", these letters may be someone's initials.
 _POSTSCRIPT = re.compile(r"^(?:PS|P\.S\.|NB):? (?=[Ww]e )")
+OPEN_CLAUSE = re.compile(rf" (?:that|if|whether|when) {CAPITALISED}$")
 _MAX_CLAUSES = 12
 _DASH = re.compile(
     rf" (?:[-\u2013\u2014|→]|--?>|=>|--) |(?<=[.:,]) (?=@|{CAPITAL})"
@@ -219,8 +220,7 @@ class ActionReader:
         if not is_weak:
             return starts_with_verb(task) or (has_modal and is_known)
         is_complete = bool(first.due) or (
-            starts_with_verb(first.text)
-            and not vocabulary.mentions(vocabulary.TAKES_PEOPLE, first.text)
+            starts_with_verb(first.text) and not _runs_on(first.text, head)
         )
         return has_modal and is_complete and (is_known or starts_with_verb(task))
 
@@ -354,6 +354,13 @@ def as_sentence(text: str) -> str:
     text = _POSTSCRIPT.sub("", text)
     first = text.partition(" ")[0].removesuffix(",")
     return text[0].upper() + text[1:] if first.isalpha() and first.islower() else text
+
+
+def _runs_on(task: str, next_words: str) -> bool:
+    """Whether the next name is in the task, as in "Ask Jo and Anna to come"."""
+    takes_people = vocabulary.mentions(vocabulary.TAKES_PEOPLE, task)
+    is_object = takes_people and not next_words.endswith(" will ")
+    return is_object or bool(OPEN_CLAUSE.search(task))
 
 
 def _has_own_subject(clause: str, task: str, owners: Sequence[str]) -> bool:

@@ -419,6 +419,14 @@ class DecisionCollector:
             self._motion = self._subject()
             self._debate = 0
             self._offer(self._motion)
+        elif self._confirms_last_sentence(text):
+            self._offer(_joined(self._context[-1], text))
+
+    def _confirms_last_sentence(self, text: str) -> bool:
+        """Whether it is the last word of "Three chapters, not five. Agreed."."""
+        is_next = bool(self._context) and not self._is_new_paragraph
+        is_verdict = mentions(r"^(?:all \w+ )?(?:agreed|decided)", text)
+        return is_next and is_verdict and self._assembly.may_be_casual
 
     def _tally(self) -> str:
         """Return the counts of the current vote, without its movers."""

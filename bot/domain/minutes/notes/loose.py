@@ -4,7 +4,8 @@ import re
 
 from bot.domain.common.capitals import CAPITAL, CAPITALISED, NAME_OR_INITIAL
 from bot.domain.group.owners import means_everyone
-from bot.domain.minutes.notes import assent, signals, vocabulary
+from bot.domain.minutes.notes import signals, vocabulary
+from bot.domain.minutes.notes.decision_words import DECISION_WORDS
 from bot.domain.minutes.notes.people import (
     NameRecogniser,
     starts_with_verb,
@@ -24,7 +25,8 @@ _QUESTION_TO_ALL = re.compile(
 )
 _ALL = "(?:all|everyone|everybody)"
 _INSTRUCTION_TO_ALL = re.compile(
-    r"(?i)(?:(?:\w+ ){0,2}(?:for|to) (?:all|everyone): (?:please )?"
+    r"(?i)(?:(?:\w+ ){0,2}(?:for|to) (?:all(?: of us)?|every(?:one|body)): (?:please )?"
+    rf"|homework: (?:{_ALL} )?"
     rf"|(?:.*, )?(?:please,? {_ALL},?|{_ALL},? please) "
     r"|for (?:the )?next (?:time|meeting),? (?:all|everyone) )(\w+?)s?\b(.+)"
 )
@@ -36,6 +38,7 @@ _WILL = (
     rf"['\u2019]ll|{_BE} {_ADVERBS}going to|{_REQUEST}"
     r"|(?: said s?he|, you said you)(?:['\u2019]d| would)"
     rf"| {_ADVERBS}(?:(?:offer|volunteer)(?:ed|s)|promises|is in charge) to"
+    rf"|{_BE} (?:happy|willing|glad) to(?! see| hear| report| say| announce| have)"
     rf"| {_ADVERBS}(?:will|must|should|ha(?:s|ve) to|is \w+ed to|undertook to)"
 )
 _TASK = re.compile(
@@ -67,8 +70,8 @@ _NO_UNDERTAKING = (
     r"|keep (?:at|\w+ing))"
 )
 _IS_STATEMENT = f"is|are|was|were|ha(?:s|ve|d)|{signals.PAST}"
-_STEP = any_of("""analy[sz]e, book, check, circulate, forward, order, post, print,
-    proofread, publish, review, revise, send, share, shorten, sign, submit,
+_STEP = any_of("""analy[sz]e, book, check, circulate, correct, fix, forward, order,
+    post, print, proofread, publish, review, revise, send, share, shorten, sign, submit,
     summari[sz]e, translate, update, upload""")
 # With any other verb, it is an opinion or says who carries on, and is no new task.
 _REFERS_BACK = (
@@ -80,33 +83,14 @@ _DATED = re.compile(
     r"\b(?:by|before|until) (?:\d|(?:the )?end )|(?:by|for) the \w+ meeting"
     r"|\b(?:this|next) week"
 )
-_FROM_THEN = r"(?:(?:Next|This) (?:year|time)|From \w+|In (?:the )?future)"
+_FROM_THEN = (
+    r"(?:(?:Next|This) (?:year|time)|(?:From|After|For) (?:\w+ ){0,2}\w+|Today|Finally"
+    r"|In (?:(?:the )?future|the end))"
+)
 _WE = re.compile(
     rf"(?:^|(?:[:,;]| so| and|^And|^So|^Instead,?|debate|discussion|^{_FROM_THEN}) )"
     rf"[Ww]e {_ADVERBS}(?:only )?(?=(.+))"
 )
-_ARRANGEMENT = r"the \w+(?: \w+)?|it|fee|price|title|participation|membership|meetings"
-_DECIDES = any_of(rf"""we(?:.re| are) (?:not )?going (?:to|with|for|ahead),
-    we(?: will|.ll| won.t)(?! see| hear| know), ^(?:going|went) (?:with|for),
-    from now on, unanimous(?:ly)?, out of scope, (?:the|a|our) (?:\w+ )?decision,
-    we (?:\w+ ){{0,5}}(?:agree|decide|chosen?|opted|voted|established|concluded),
-    we (?:\w+ ){{0,2}}(?:picked|validated|fixed|went (?:for|with)), ^conclusion(?=:),
-    landed [io]n, settled(?! up), ^agreed, group (?:approves|decides|agrees),
-    it is (?:agreed|approved|accepted|validated), approved that,
-    {_ALL} agrees? (?:that|to),
-    ^(?!\w+ (?:presented|showed) ).*(?:[,] {assent.UNOPPOSED}|\b{_ALL}
-    (?:\w+ )?(?:ok|fine|happy) with (?:that|this|it)), so we (?:start|begin) with,
-    (?:this|that) (?:is|was) (?:\w+ )?(?:agreed|decided), also agreed,
-    (?<=[,] )agreed(?=\W*$),
-    (?:idea|proposal) .* (?:is|was) (?:rejected|turned down),
-    {assent.UNOPPOSED} to, there was agreement (?:that|to),
-    (?:we|group) (?:endorsed|supported(?= \w+ing)), ^green light for,
-    (?:(?:was|is) (?:elected|appointed)|stays|remains|continues)(?: as)?
-    {vocabulary.ELECTED_OFFICE},
-    will be (?:\w+ ){{1,3}}instead of, ^vote:? \d+ (?:to \d+ )?for,
-    (?:is|are) fixed, fixed(?=:| at), set at,
-    (?:^|^from \w+,? |so )(?:{_ARRANGEMENT}) will(?: not| only)?
-    (?:be|have|start|take place)""")
 
 
 def find_task(sentence: str, people: NameRecogniser) -> str:
@@ -192,7 +176,8 @@ def may_decide(sentence: str) -> bool:
     excluded = f"{vocabulary.HEDGE}|{signals.OFF_THE_LIST}"
     if is_undecided(sentence) or mentions(excluded, sentence):
         return False
-    return mentions(_DECIDES, sentence) or any(map(_is_doing, _WE.findall(sentence)))
+    has_words = mentions(DECISION_WORDS, sentence)
+    return has_words or any(map(_is_doing, _WE.findall(sentence)))
 
 
 def _is_doing(predicate: str) -> bool:

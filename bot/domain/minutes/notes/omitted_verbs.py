@@ -17,7 +17,8 @@ _OBJECT = (
     r"|(?:chapter|section|part) \d)"
 )
 _FIRST_TASK = re.compile(
-    rf"(?: (?:will|to) (?P<verb>[a-z]+)|^\w+ (?P<present>[a-z]+)s) {_OBJECT}"
+    r"(?: (?:will|to) (?P<verb>[a-z]+)|^\w+ (?P<present>[a-z]+)s) "
+    rf"(?:{_OBJECT}|(?=(?P<plural>[a-z]+s)(?:,| and) {NAME}))"
 )
 _NEXT_OWNER = re.compile(
     rf"(?P<joint>,? and|[,;]) (?P<owner>{NAME}) "
@@ -37,12 +38,11 @@ def with_omitted_verbs(text: str, people: NameRecogniser) -> str:
     if not starts_with_verb(verb):
         return text
     rest = text[first.end() :]
-    # Only in a longer list is a word without an article taken for an object.
-    is_list = len(_NEXT_OWNER.findall(rest)) > 1
+    is_terse = bool(first["plural"]) or len(_NEXT_OWNER.findall(rest)) > 1
 
     def completed(match: re.Match[str]) -> str:
         is_recipient = match["joint"] == " and" and mentions(_TAKES_RECIPIENT, verb)
-        has_object = not match["word"] or (is_list and _is_noun(match["word"]))
+        has_object = not match["word"] or _is_noun(match["word"], is_terse=is_terse)
         if is_recipient or not (has_object and people.are_members(match["owner"])):
             return match[0]
         return f"; {match['owner']} will {verb} "
@@ -50,5 +50,7 @@ def with_omitted_verbs(text: str, people: NameRecogniser) -> str:
     return text[: first.end()] + _NEXT_OWNER.sub(completed, rest)
 
 
-def _is_noun(word: str) -> bool:
-    return is_usual_topic(word) or not (base_form(word) or mentions(_NO_OBJECT, word))
+def _is_noun(word: str, *, is_terse: bool) -> bool:
+    """Whether a word is an object; an unknown one may be a verb, except in a list."""
+    may_be_noun = not (base_form(word) or mentions(_NO_OBJECT, word))
+    return is_usual_topic(word) or (is_terse and may_be_noun)

@@ -32,9 +32,10 @@ _WITHIN = re.compile(
 )
 _FIRST_PERSON = re.compile(
     r"I(?: will| shall| (?:need|have|am going|promised) to|['\u2019]ll"
+    r"| (?:said|promised)(?: that)? I(?:['\u2019]d| would| will)"
     r"|(?= (?P<present>\w+) .*\b(?:by|before|until) (?!I |we ))) "
 )
-_AND_I = re.compile(r"(?<= and )I(?: will|['\u2019]ll)(?= )")
+_AND_I = re.compile(r"(?:(?<= and )|(?<=[,;] ))I(?: will|['\u2019]ll)(?= )")
 _ME = re.compile(r"(?<=[a-z] )me(?![\w-])")
 _MYSELF = re.compile(r"(?:^|(?<=, )|(?<= and ))(?:[Mm]e|[Mm]yself)(?=$|, | and )")
 _EMPLOYER = re.compile(r" from (?:the )?[\w-]+(?: [\w-]+){,2}$")
@@ -214,8 +215,15 @@ class NameRecogniser:
             match and match.is_known and not (match.is_partial and name.islower())
         )
 
+    def _are_initials(self, text: str) -> bool:
+        """Whether capitals such as DO and AS are an attendee's or a member's."""
+        if not text.isupper():
+            return False
+        owners = self._group.resolve(text).candidates if self._group else ()
+        return text in self._names or any(owner.person for owner in owners)
+
     def _is_name(self, text: str) -> bool:
-        if text.isupper() and text in self._names:  # initials such as DO and AS
+        if self._are_initials(text):
             return True
         parts = _PARENTHESES.sub("", text).split()
         if parts[1:] and fold_aligned(parts[0]) in vocabulary.ARTICLES:

@@ -17,6 +17,7 @@ from bot.domain.minutes.notes.people import (
     starts_with_verb,
 )
 from bot.domain.minutes.notes.vocabulary import pattern
+from bot.domain.whitepaper.prose import NUMBER_WORDS
 
 _MAX_SUBJECT = 60
 _OPENING_TEXT = 2000
@@ -30,21 +31,27 @@ _OPENING = (
     r"(?:[^:.]{1,80}: )?"
     r"(?:(?:after|following|finally|ultimately|in the end)[^,]{0,60}?,? "
     r"|(?P<reason>.{1,200}?,? (?:so|and) |so |together "
-    r"|(?:.{1,200} )?(?:also|(?:at|in) the end),? "
+    r"|(?:.{1,200} )?(?:also|(?:at|in) the end),? |(?:ok|okay|today),? "
     r"|(?:on|about|for|given|concerning|regarding|in view of) [^,]{1,60}, "
     r"|(?:as|since) the [^,]{1,60}, |for [^,]{1,40} )(?=we\b)"
     r"|.{1,200}?, (?:so|and) (?=the (?:group|team) ))?"
 )
 _MEANWHILE = (
     r"(?:['\u2019]ve| has| have| are| were| also| then| unanimously| ultimately"
-    r"| therefore| all| finally| in the end| now)*"
+    r"| therefore| all| finally| formally| in the end| now)*"
+)
+# With "they" or "the committee", these are more often news of others.
+_WE_CHOSE = (
+    r"(?<=\bwe )(?:decide (?:to|that(?= \w+ \w+ \w))|said (?:yes|no) to"
+    r"|(?:selected|rejected|declined|turned down|ruled out|signed off)(?= the | an? ))"
 )
 _GROUP_DECIDES = (
     rf"{_OPENING}(?P<subject>{vocabulary.GROUP})"
     rf"(?: (?:\w+ed|went) .{{1,300}}? and)?{_MEANWHILE} "
     r"(?:(?P<firm>(?:decided|resolved|voted|took the decision)"
     r" (?:to|not|that|on|against|for)"
-    r"|approved|adopted|(?:settled|landed) on|chosen?|opted|picked(?! up))"
+    r"|approved|adopted|(?:settled|landed) on|chosen?|opted|picked(?! up)"
+    rf"|{_WE_CHOSE}|(?:made|came to) (?:the |a )?decision (?:to|that))"
     r"|agree[ds]?,? (?:(?P<to>to|not to)|that|on)|(?<=we )agreed) (?P<rest>.+)"
 )
 _ENDS_WITH_VERDICT = (
@@ -56,14 +63,21 @@ _IMPERSONAL = (
     r"|(?:accounts|payments?|invoices|budget|precept|report|policy|purchase|quote"
     r"|paper|draft|work plan)"
     r"(?: \S+){0,6}"
-    r" (?:was|were) (?:\w+ and )?(?:approved|adopted|authorised)(?! by| at| in| last)"
+    r" (?:was|were) (?:(?!sent|submitted)\w+ and )?"
+    r"(?:approved|adopted|authorised)(?! by| at| in| last)"
     rf"|(?:suggested|proposed) .{{1,200}}? and {vocabulary.GROUP} agreed(?=\.?$| to)"
-    r"|(?:^|so |(?<=: ))we(?:'ll| will)? go (?:for|with)"
+    r"|(?:^|so |(?<=: )|^ok,? )we(?:'ll| will)? go (?:for|with)"
+    r"|^voted(?= (?:\d+ ?(?:to|:|-) ?\d+ )?(?:for|to) (?!by )\w)"
+    r"|^unanimous(?=: \w+ \w+ \w)"
     r"|(?:^|(?:^|so |, )we(?:'re| are) )going with(?!.* to )"
     r"|^from now on(?=,? (?:we|all|the|meetings)\b)"
     r"|^(?:white paper|paper|budget|work plan) approved(?= for publication|\.?$)"
-    r"|^also agreed(?= that| to)"
-    rf"|^(?:so |also )?(?:agreed|decided)"
+    r"|^also agreed(?= that| to)|^settled(?=: | on )"
+    r"|^it(?:.s| is now) (?:decided|agreed)(?=[:,] \w| that )"
+    r"|^(?:(?!in |at |as )[^,;]{1,200}[,;] )?(?:we|the group) decided"
+    r"(?! (?:\w+ )?(?:in|at|last|nothing)\b)"
+    r"|(?<=, )(?:as (?:we )?agreed today|agreed by all|(?:so )?th(?:is|at) is decided)"
+    rf"|^(?:(?:so |also )?(?:agreed|decided)|(?:concluded|consensus)(?= that we))"
     rf"(?= (?:that|we|on|no) (?!.*\b{vocabulary.OPINION}\b))"
     r"|(?<=\w - )(?:approved|agreed)(?=\.?$))\b"
 )
@@ -72,7 +86,7 @@ _AGREED_OPINION = rf" (?:that )?(?:this|it) (?:(?:is|would be) )?{vocabulary.OPI
 _UNDERTAKES = "(?:is (?:also )?going|volunteered|(?:has )?agreed|promised|undertook)"
 _ASSIGNS = re.compile(
     rf"(?: (?:also )?(?:(?:{_UNDERTAKES} )?to|will|shall)|, please)"
-    r" (?!(?:the|an?|all|be(?! \w+ing)|have been) )[a-z]"
+    r" (?!(?:the|an?|all|my|our|be(?! \w+ing)|have been) )[a-z]"
 )
 _AFTER_TOPIC = re.compile(r"^|[:;,] (?:so |and )?| (?:[-\u2013\u2014→]|[-=]+>) ")
 _NOT_FIRM = f"{vocabulary.HEDGE}|if|unless|whether"
@@ -80,7 +94,7 @@ NEXT_DATE = (
     r"(?<!before we )meet (?:again|next|on)|reconvene"
     r"|(?:^|(?<=: ))(?:the )?next (?:meeting|mtg|call)"
 )
-_ABOUT_THE_GROUP = f"^(?:the )?(?:group|team|we)|{NEXT_DATE}"
+_ABOUT_THE_GROUP = rf"^(?:the )?(?:group|team|we)|(?:{NEXT_DATE})(?![\w ]* to \w)"
 _RESCHEDULED = r"(?:mov|cancel|postpon|skip|resched)\w*"
 _NO_MEETING = "no (?:meeting|mtg|call)s?"
 _MEETING_CHANGE = (
@@ -209,7 +223,9 @@ def is_clear_decision(sentence: str) -> bool:
     match = pattern(_GROUP_DECIDES).match(text)
     if match is None or not motions.is_about_this_meeting(match["reason"] or ""):
         return False
-    return bool(match["firm"]) or _is_binding_agreement(match)
+    # "The board approved our budget" is news of another body.
+    is_ours = match["subject"] == "we" or not match["rest"].startswith("our ")
+    return is_ours and (bool(match["firm"]) or _is_binding_agreement(match))
 
 
 def may_be_settled(sentence: str) -> bool:
@@ -402,7 +418,10 @@ def opens_with_all_present(text: str, clusters: int) -> bool:
     if _LISTS_ABSENTEES.search(text[:_OPENING_TEXT]):
         return False
     # After a colon, it may be about anything: "Photos: all there".
-    return match["count"] in {None, str(clusters)} and not match[0].startswith(":")
+    if match[0].startswith(":"):
+        return False
+    count = (match["count"] or str(clusters)).lower()
+    return count == str(clusters) or NUMBER_WORDS.get(count) == clusters
 
 
 def find_names_at_top(text: str) -> list[str]:

@@ -29,6 +29,7 @@ from bot.domain.minutes.notes.models import (
     MAX_ITEMS,
     ProposedAction,
 )
+from bot.domain.minutes.notes.openings import with_owner_first
 from bot.domain.minutes.notes.people import (
     NameRecogniser,
     after_topic,
@@ -46,13 +47,16 @@ _PLAIN_HEADING = re.compile(r"(?!AOB|Other|Misc)\w+(?: \w+){0,2}")
 _AGREED = "agreed|decided"
 _NO_TOPIC = (
     f"{vocabulary.ACTION}|{vocabulary.DECISION}|notes?|update|status|next|aob|other"
-    "|topic|follow.up|all|everyone"
+    "|topic|follow.up|all|everyone|homework"
 )
 _SUBJECT = re.compile(rf"{CAPITALISED}(?: (?:and )?{CAPITALISED})?(?=[ :])")
 # After "Anna and Piet met the ministry", "they" is as likely to be the ministry.
 _OTHER_PARTY = r"(?:ask|invit|contact|visit|call|remind)\w*|mee?t|with|to the"
 # "They" may be outsiders, and "He orders it" says neither who nor what.
 _NEEDS_ANTECEDENT = re.compile(r"They |(?:He|She) \w+s (?:it|them)\b")
+# Like "It costs 400 euros", which brings in nobody for "he" or "she" to mean.
+_ASIDE = re.compile(r"(?:It|They|This|That)\b(?:(?! (?:the|an?|our|their) )[^A-Z])+")
+_CONTEXT = re.compile(r"(?!.* will )(?=(?:\S+ ){3})[^():;]{1,80}")
 _MONTH_OR_PLACE = re.compile(r"(?:(?<=\d )|(?<= in ))[A-Z]\w+")
 _SAME_DATE = re.compile(r",? (?:by |with )?(?:the )?same (?:date|deadline)(?=\W*$)")
 _ARROW = re.compile(r"\w+ (?:[-=]>|→) ")
@@ -97,7 +101,11 @@ class ProseTaskCollector:
     def add_paragraph(self, line: NotesLine, previous: str, *, is_review: bool) -> None:
         """Add the tasks of a paragraph; ``previous`` is the line above it."""
         people = self._reader.people
-        sentences = task_sentences(line.text, people)
+        sentences = [
+            reworded
+            for sentence in task_sentences(line.text, people)
+            for reworded in with_owner_first(sentence, self._reader)
+        ]
         for before, sentence, after in _with_neighbours(sentences):
             if vocabulary.mentions(_DECLINES, after) and self._reported_task(sentence):
                 continue
@@ -106,6 +114,7 @@ class ProseTaskCollector:
                 or _subject_of(sentence, before, people)
                 or _label_of(line.text, people)
                 or _topic_of(line, previous)
+                or _context_of(sentence, before)
             )
             task = with_next_deadline(sentence, after, self._reader)
             task = _without_topic_before_all(self._with_same_date(task))
@@ -167,10 +176,11 @@ class ProseTaskCollector:
         if found is None or line.is_struck or self._assigned[MAX_ITEMS:]:
             return False
         label, task = found
+        subject = topic if topic and topic in label else label or topic
         for action in read_tasks(task, self._reader):
             is_new = self._reader.is_ahead(action) or not is_review
             firm = replace(action, selected=is_new and not action.is_done)
-            self._assigned.append(_with_label(with_topic(firm, label or topic), label))
+            self._assigned.append(_with_label(with_topic(firm, subject), label))
         return True
 
     def _with_same_date(self, sentence: str) -> str:
@@ -242,9 +252,14 @@ def _without_topic_before_all(sentence: str) -> str:
 
 
 def _with_neighbours(sentences: Sequence[str]) -> Iterator[tuple[str, str, str]]:
-    """Yield each sentence between the one before it and the one after it."""
-    padded = ["", *sentences, ""]
-    return zip(padded, padded[1:], padded[2:], strict=False)
+    """Yield each sentence between the one that it may refer to and the next one."""
+    previous = last_named = ""
+    for sentence, after in pairwise([*sentences, ""]):
+        is_about_person = vocabulary.mentions("^s?he", sentence)
+        yield last_named if is_about_person else previous, sentence, after
+        previous = sentence
+        if not _ASIDE.fullmatch(sentence):
+            last_named = sentence
 
 
 def _subject_of(sentence: str, before: str, people: NameRecogniser) -> str:
@@ -252,6 +267,12 @@ def _subject_of(sentence: str, before: str, people: NameRecogniser) -> str:
     clause, writers_task, _ = sentence.partition(", I")
     noun = prose.only_noun(clause if writers_task else before, people)
     return "" if vocabulary.mentions(_NO_TOPIC, noun) else noun
+
+
+def _context_of(sentence: str, before: str) -> str:
+    """Return the short sentence before a task, if the task makes no sense alone."""
+    is_needed = vocabulary.mentions("it|them|one|find out|ask around", sentence)
+    return before.rstrip(".") if is_needed and _CONTEXT.fullmatch(before) else ""
 
 
 def _antecedent(sentence: str, before: str, people: NameRecogniser) -> tuple[str, ...]:

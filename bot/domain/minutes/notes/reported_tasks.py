@@ -24,14 +24,17 @@ _NAMES = rf"(?P<owner>{CAPITALISED}(?: (?:and )?{CAPITALISED})?)"
 # With another verb, such as "use", this would describe what they all do anyway.
 _FOR_ALL = (
     r"(?:The )?(?P<owner>(?:(?:All|Each|Every) )?(?i:cluster|member)s?"
-    r"|Every(?:one|body)|We all) (?:to |(?:is|are) asked to )?"
-    r"(?P<verb>(?:send|submit|nominate|check(?! in)|fill|collect|prepare|review|bring"
-    r"|confirm)s?|reads)(?P<rest> .+)"
+    r"|Every(?:one|body)|We all|We each|Each of us) "
+    r"(?:to |(?:is|are) asked to )?"
+    r"(?P<verb>(?:send|submit|nominate|check(?! in)|fill|collect|prepare|review"
+    r"|bring|confirm)s?|reads)(?P<rest> .+)"
 )
+_MUST = "(?:will|should|must|(?:ha(?:s|ve)|needs?) to)"
 _WORDINGS = tuple(
     re.compile(rf"(?:^|(?<=: )){wording}")
     for wording in (
         rf"(?P<speaker>\w+(?: \w+)??) (?:also )?{_ASKED} {_OWNER} to {_TASK}",
+        rf"Asked {_OWNER} to {_TASK}",
         rf"(?P<speaker>\w+(?: \w+)??) asked (?:if|whether) {_OWNER} could {_TASK}",
         rf"{_OWNER} (?:is|are|was|were) (?:invited|reminded|urged) to {_TASK}",
         rf"{_OWNER} (?:{vocabulary.SAID}|promised) that s?he (?:will|would) {_TASK}",
@@ -39,12 +42,14 @@ _WORDINGS = tuple(
         rf"(?:A r|R)eminder (?:to|for) {_OWNER}(?: to|:(?: please)?) {_TASK}",
         _AGREED,
         _FOR_ALL,
+        rf"(?P<owner>We all|All of us|Each of us) {_MUST} {_TASK}",
         rf"{_PASSIVE} by {_NAMES}(?P<rest>.*)",
         rf"{_PASSIVE}(?P<rest>[^()]*) \({_NAMES}\)\.?$",
     )
 )
+_WE_ALL = re.compile("^We (will|should|must) all(?= )")
 _INSIDERS = ("i", "we", "the chair")
-_ALL = ("clusters", "members", "we all")
+_ALL = ("clusters", "members", "we all", "we each", "each of us", "all of us")
 _NO_TASK = (
     # These are done in the meeting itself, or only for those who want to.
     r"^(?:explain|present|introduce|clarify|summari[sz]e|describe|repeat|say|tell|show"
@@ -58,6 +63,7 @@ _NO_TASK = (
 
 def reported_task(sentence: str, people: NameRecogniser) -> str:
     """Reword such a sentence as "Anna will book the room"; else return ""."""
+    sentence = _WE_ALL.sub(r"We all \1", sentence)
     matches = (wording.search(sentence) for wording in _WORDINGS)
     match = next(filter(None, matches), None)
     instruction = _instruction(match) if match else ""

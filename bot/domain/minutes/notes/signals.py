@@ -21,11 +21,15 @@ _SAYS = any_of("""say, tell, report, explain, describe, present, show, mention, 
     remark, count""")
 _STANDS = any_of("""seem, remain, lack, miss, owe, join, leave, attend, arrive, come,
     live, work, wait""")
+_OPINION = any_of(r"""(?:too|very|quite|rather|a bit) \w+,
+    confusing, convincing, interesting, boring, (?:un)?clear, \w+ful, \w+less, weak,
+    better, nicer, easier""")
 # In the present tense, any other verb may be a task or a decision.
 NO_WORK = any_of(rf"""am, is, are, was, were, be, ha(?:s|ve|d), do(?:es)? not, \w+n.t,
     can(?:not)?, could, would, may, might, (?:{_THINKS}|{_SAYS}|{_STANDS})(?:e?s)?,
     worr(?:y|ies), tries, continues, keeps? (?:at|on), looks? forward,
-    finds? (?:it|this|that|(?:\w+ ){{1,4}}(?:too|very|quite|rather) \w+),
+    finds? (?:it|this|that|(?:\w+ ){{1,4}}{_OPINION}),
+    sends? (?:his |her |their |best )?(?:apologies|regrets|regards|greetings),
     asks? (?:if|whether|who|what|why|how|when|where),
     (?:open|close|begin|start|end|finish)s? (?:with|at|the meeting|the call)""")
 OFF_THE_LIST = (
@@ -35,7 +39,7 @@ OFF_THE_LIST = (
 )
 CALLED_OFF = any_of(rf"""{vocabulary.CANCELLED}, scrapp?(?:ed)?, shelved, called off,
     stopped(?! \w), stopped for good, no longer (?:needs?|ha(?:s|ve)) to,
-    binn(?:ed|ing), killed,
+    binn(?:ed|ing), killed, decided against(?= the | an? ),
     (?<!not )(?<!t )forget (?:about )?(?:it|the), no longer going,
     we (?:will not|won.t|do not|don.t) (?:do|buy),
     not (?:\w+ ){{0,2}}pursu\w+,
@@ -48,7 +52,7 @@ CALLED_OFF = any_of(rf"""{vocabulary.CANCELLED}, scrapp?(?:ed)?, shelved, called
     (?<!not )(?<!t )(?:delete|remove) (?:{vocabulary.THIS_ACTION}|the (?:action|task)),
     (?:not|\w+n.t) go(?:ing)? (?:ahead|forward), {OFF_THE_LIST},
     (?:proposed|suggested) (?:to )?(?:drop|cancel|scrap)\w*(?=.*{assent.AT_END})""")
-DECIDED_AGAINST = "(?:decided|agreed) not to"
+DECIDED_AGAINST = "(?:decided|agreed) (?:not to|to not)"
 _NAME = r"\w+(?:[ -]\w+)?"
 _IN_CHARGE = "(?:responsible|in charge)"
 _FROM_NOW = "from now(?: on)?"

@@ -42,7 +42,7 @@ _BEFORE_OFFER = re.compile(rf"(?:[,;]|,? and|,? so| [-\u2013→]| [-=]>) (?={CAP
 # "Jo knows a speaker and will invite him", and "Jo offered to write it, Al will…".
 _AFTER_ASSET = re.compile(
     rf"\b({NAME_OR_INITIAL})( (?:knows?|ha(?:s|ve) (?:an?|some|good)|(?:is|am) in"
-    r" (?:contact|touch) with) [^,;.]{1,80}?),? and"
+    r" (?:contact|touch) with|spotted|noticed|found) [^,;.]{1,80}?),? and"
     r"(?= will (?:ask|\w+ (?:it|them|him|her))\b)"
 )
 _EXPERIENCE = re.compile(

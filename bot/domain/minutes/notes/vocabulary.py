@@ -355,7 +355,7 @@ REFERS_BACK = _any("""it, its, them, their, this, these, those, him, her, one, a
     rest, others?""")
 _ADVERB = "(?:probably |also |unfortunately )?"
 # Unlike ``OFFICE``, only the offices to which a group elects a member.
-ELECTED_OFFICE = "(?:the |our )?(?:vice|chair|editor|secretary)"
+ELECTED_OFFICE = "(?:the |our )?(?:vice|(?:co-?)?chair|editor|secretary)"
 # What follows "will" in a sentence that gives no one anything to do.
 NOT_A_TASK = _any(f"""{_ADVERB}(?:be(?! responsible| in charge|
     (?!travell?ing|leaving|retiring|missing)[a-z]+ing)|not|no longer|miss|retire),
@@ -394,7 +394,8 @@ VERBS = _set("""accept add address adjust agree align allow analyse analyze anno
     summarise summarize subscribe support switch sync take talk tell test think track
     transfer try invoice order pay print phone translate buy cancel proofread shorten
     simplify rework recruit reserve hire rent obtain negotiate install adapt refresh
-    devise select choose calculate renew reimburse nominate sort
+    devise select choose calculate renew reimburse nominate sort handle moderate tidy
+    redo redraw reformat rephrase restructure reschedule resend consolidate anonymise
     update upgrade upload use verify volunteer vote wait work write""")
 # Nouns that often label an entry, as a name does: "Logo: send it by Friday".
 TOPICS = _set("""agenda annex application article attendance banner benchmark brochure

@@ -9,7 +9,12 @@ from itertools import islice
 from bot.domain.common import dates
 from bot.domain.common.capitals import CAPITAL, CAPITALISED
 from bot.domain.group.owners import OwnerIndex
-from bot.domain.minutes.notes.actions import MONTH_OF_EVENT, ActionReader, as_sentence
+from bot.domain.minutes.notes.actions import (
+    MONTH_OF_EVENT,
+    OPEN_CLAUSE,
+    ActionReader,
+    as_sentence,
+)
 from bot.domain.minutes.notes.models import ProposedAction
 from bot.domain.minutes.notes.vocabulary import FEW
 
@@ -23,7 +28,9 @@ _SYNONYMS = {
     r"\bwithin (?=\d\d?[./]\d)": "by ",
     r"(?<=\d),? (?:h\.?|at) \d\d?[.:]\d\d\.?$": "",
 }
-_NEXT_TASK = re.compile(rf"(?:(?<=\.)|;|,? and(?= \w+ will )) (?={CAPITAL})")
+_NEXT_TASK = re.compile(
+    rf"(?:(?<=\.)|;|,? and(?= \w+(?: [A-Z]\w+)? will )) (?={CAPITAL})"
+)
 _ALL_EXCEPT = re.compile(r"(?i)((?:all|every\w*)(?: \w+)?) \(?(?:except|but)(?: for)? ")
 _LOOSE_DEADLINE = re.compile(r"(?i)(?:until|till?|within) .+")
 _MONTH = "|".join(month_name[1:])
@@ -36,8 +43,9 @@ _GENERIC = (
     "|example|paragraph|offer)s?|copies|feedback|input"
 )
 _VAGUE = re.compile(
-    r"\w+(?: (?:it|them)\b.*| this(?: \w+)?|(?: \w+){1,3} of it)?"
-    r"|Do (?:so|that)|Take care of (?:this|that)|Ask around"
+    r"\w+(?: (?:it|them)\b.*| this(?: \w+)?| th(?:ese|ose)|(?: \w+){1,3} of it)?"
+    r"|Do (?:so|that)|Take care of (?:this|that)|Ask around|Find out"
+    r"|\w+(?: for)? one|(?:Deal with|Look into) (?:it|them|this)"
     r"|\w+ (?:him|her)(?: (?:to|for|the|an?|our) .*)?"
     r"|(?:Ask|Call|Contact) (?:his|her|their|our) \w+"
     rf"|\w+(?: (?:an?|the|their|some|\d+|{FEW}))?"
@@ -63,7 +71,8 @@ def _tasks(line: str, reader: ActionReader) -> Iterator[str]:
         first = reader.read(line[start : gap.start()])
         owners, _ = reader.people.leading(line[gap.end() :])
         is_known = owners and all(map(reader.people.is_known, owners))
-        if is_known and first.owners and " " in first.text:
+        is_whole = " " in first.text and not OPEN_CLAUSE.search(first.text)
+        if is_known and first.owners and is_whole:
             yield line[start : gap.start()]
             start = gap.end()
     yield line[start:]
@@ -86,7 +95,7 @@ def _with_deadline(action: ProposedAction, reader: ActionReader) -> ProposedActi
 
 def with_topic(action: ProposedAction, agenda_item: str) -> ProposedAction:
     """Add the agenda item to a task such as "Submit", which says nothing in a list."""
-    is_other = agenda_item not in {"", action.text}
+    is_other = agenda_item not in action.text
     if is_other and action.owners and _VAGUE.fullmatch(action.text):
         return replace(action, text=f"{action.text} ({agenda_item})")
     return action
