@@ -58,6 +58,7 @@ def test_time_before_the_owner_is_kept(group, text, task):
         "In March Anna is on holiday.",
         "In March Quentin visits the hospital.",
         "For the workshop Anna suggests a panel.",
+        "We got feedback from everyone by Friday.",
     ],
 )
 def test_other_news_with_a_time_is_no_task(group, text):
@@ -110,7 +111,7 @@ def test_talk_in_the_meeting_is_no_task(group, text):
         ("It's up to me to sign the contract.", "Zora: Sign the contract"),
         ("Anna's task is to book the room.", "Anna: Book the room"),
         ("Next step is for Piet to update the plan.", "Piet: Update the plan"),
-        ("Over to Anna to find a speaker.", "Anna: Find a speaker"),
+        ("It is up to Anna to find a speaker.", "Anna: Find a speaker"),
         ("Asked Anna to find a speaker, she said yes.", "Anna: Find a speaker"),
         ("Asked Anna to find a speaker.", "? Anna: Find a speaker"),
         ("Piet is happy to organise the dinner.", "Piet: Organise the dinner"),
@@ -131,8 +132,10 @@ def test_owner_in_other_words(group, text, task):
 @pytest.mark.parametrize(
     "text",
     [
-        "My job is to finish it.",
-        "My job is very demanding.",
+        "My task is to finish it.",
+        "My task is very demanding.",
+        "Anna's job is to support the region's hospitals.",
+        "If the room is free, then Anna will book the caterer.",
         "Quentin's task is to book the room.",
         "IT to book the room.",
         "Piet is happy to report good news.",

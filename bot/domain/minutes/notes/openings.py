@@ -14,29 +14,31 @@ from bot.domain.minutes.notes.prose import gives_work
 _OWNER = rf"I|(?i:we all|all|every(?:one|body))|{CAPITALISED}"
 _WILL = r"(?: will|['\u2019]ll| is going to)"
 _IN_ORDER = re.compile(
-    rf"(?:First,? )?(.+?), (?:and )?(?:then|after that) ((?:{_OWNER}) [a-z].+)"
+    r"(?!.*\b(?i:if|unless|in case) )(?:First,? )?(.+?), (?:and )?(?:then|after that) "
+    rf"((?:{_OWNER}) [a-z].+)"
 )
 _BEFORE_FIRM_TASK = re.compile(rf"(?:[,;]|,? and) (?=(?:{_OWNER}){_WILL} )")
 
 _NAME = rf"(?P<owner>{CAPITALISED})"
-_JOB = r"(?:task|job|homework)(?: for \w+ \w+)?(?: is|:) (?:to )?"
+_OWN_TASK = r"(?:task|homework)(?: for \w+ \w+)?(?: is|:) (?:to )?"
 _CONSENT = r"(?:,|,? and) s?he (?:said yes|agreed)"
 # A task follows each of these. If it names no owner, the task is the writer's.
 _LEAD_INS = tuple(
     re.compile(rf"{wording}(?P<task>\w+ .+?)(?:{_CONSENT})?[.!]?")
     for wording in (
         "(?:Note to self: |(?:I must|Must|I need to|Need to) remember to )",
-        "(?:I am|I was asked|It(?: i|')s up to me) to ",
-        f"(?:Over|It(?: i|')s up) to {_NAME} to ",
-        f"My {_JOB}",
-        rf"{_NAME}['\u2019]s {_JOB}",
+        "(?:I am|It(?: i|')s up to me) to ",
+        f"It(?: i|')s up to {_NAME} to ",
+        f"My {_OWN_TASK}",
+        rf"{_NAME}['\u2019]s {_OWN_TASK}",
         f"(?:The n|N)ext step is for {_NAME} to ",
         rf"(?:I a|We a|A)sked {_NAME} to (?=.+{_CONSENT}\W*$)",
     )
 )
 _RESPONSIBLE = re.compile(rf"^For (the [\w -]{{1,60}}?),? {_NAME} is responsible\b")
 _FROM_ALL = re.compile(
-    r"^(?:Need )?([\w ]{1,80}) from (?:every(?:one|body)|all|each of you)"
+    rf"^(?!.*\b{signals.PAST}\b)(?:Need )?([\w ]{{1,80}}) "
+    r"from (?:every(?:one|body)|all|each of you)"
     r"( (?:by|before) [\w ./]+?)(?:,? please)?\.?$"
 )
 
@@ -97,7 +99,7 @@ def _without_lead_in(sentence: str, people: NameRecogniser) -> str:
     if match is None or not starts_with_verb(match["task"]):
         return ""
     if vocabulary.mentions("it|them", match["task"]):
-        return ""  # "My job is to finish it" goes on with an earlier task
+        return ""  # "My task is to finish it" goes on with an earlier task
     owner = match.groupdict().get("owner", people.author)
     return f"{owner} will {match['task']}." if people.are_members(owner) else ""
 
