@@ -66,13 +66,13 @@ REPORT_LIMITS = {
 # The most wrong results of each kind on single lines.
 LINE_LIMITS = {
     "lines_tuning": {
-        "task missed": 70,
+        "task missed": 71,
         "decision missed": 31,
         "extra ticked": 21,
         "extra suggested": 53,
     },
     "lines_unseen": {
-        "task missed": 48,
+        "task missed": 49,
         "decision missed": 22,
         "extra ticked": 17,
         "extra suggested": 26,

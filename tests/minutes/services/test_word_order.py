@@ -170,6 +170,18 @@ def test_first_task_is_not_taken_for_the_topic_of_the_second(group, text):
             ["Anna: Handle layout", "Zora: Write the foreword"],
         ),
         (
+            "By 1 March Anna will send the plan, and I'll invite the speakers.",
+            ["Anna: Send the plan 1/3", "Zora: Invite the speakers"],
+        ),
+        (
+            "By 1 March Anna will send the plan to Piet, Zora and the board.",
+            ["Anna: Send the plan to Piet, Zora and the board 1/3"],
+        ),
+        (
+            "Anna will draft the plan, then I'll print the flyer, both by 1 March.",
+            ["Anna: Draft the plan 1/3", "Zora: Print the flyer 1/3"],
+        ),
+        (
             "I'll ask the bank, Anna will ask the ministry.",
             ["Zora: Ask the bank", "Anna: Ask the ministry"],
         ),

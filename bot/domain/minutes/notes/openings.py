@@ -13,9 +13,10 @@ from bot.domain.minutes.notes.prose import gives_work
 
 _OWNER = rf"I|(?i:we all|all|every(?:one|body))|{CAPITALISED}"
 _WILL = r"(?: will|['\u2019]ll| is going to)"
+_NEXT_CLAUSE = rf"(?:I [a-z]|(?:{_OWNER})(?:{_WILL}| to| [a-z]+s) ).+"
 _IN_ORDER = re.compile(
     r"(?!.*\b(?i:if|unless|in case) )(?:First,? )?(.+?), (?:and )?(?:then|after that) "
-    rf"((?:{_OWNER}) [a-z].+)"
+    f"({_NEXT_CLAUSE})"
 )
 _BEFORE_FIRM_TASK = re.compile(rf"(?:[,;]|,? and) (?=(?:{_OWNER}){_WILL} )")
 
@@ -56,7 +57,7 @@ _TIME_FIRST = re.compile(
     r"(?P<label>(?:[^:]{1,60}: )?)"
     rf"(?P<time>(?i:{_TIME})|{_CIRCUMSTANCE}(?= (?:{_OWNER}){_WILL})),? "
     rf"(?P<owner>{_OWNER})(?P<task>(?: |{_WILL}).+?)"
-    rf"(?P<rest>(?:[,;]|,? and)(?: then)? (?:{_OWNER}) [a-z].*|[.!?]?)"
+    rf"(?P<rest>(?:[,;]|,? and)(?: then)? {_NEXT_CLAUSE}|[.!?]?)"
 )
 _NOT_AHEAD = "last|past|previous|yesterday|today(?! afternoon)|same"
 # "In January" is more likely last month than eleven months away.
@@ -86,7 +87,8 @@ def with_owner_first(sentence: str, reader: ActionReader) -> list[str]:
 def _steps(sentence: str, people: NameRecogniser) -> list[str]:
     """Split a sentence whose first task would pass for the topic of its second."""
     if steps := _IN_ORDER.fullmatch(sentence):
-        return [*steps.groups()]
+        shares_deadline = vocabulary.mentions("both (?:by|before|until)", sentence)
+        return [", ".join(steps.groups())] if shares_deadline else [*steps.groups()]
     first, *second = _BEFORE_FIRM_TASK.split(sentence, maxsplit=1)
     if second and not gives_work(first) and loose.find_task(first, people):
         return [first, *second]
