@@ -3,6 +3,7 @@
 import re
 
 from bot.domain.common.capitals import CAPITAL, CAPITALISED
+from bot.domain.common.places import country_names
 from bot.intents import classifier, slots
 from bot.intents.catalogue import Intent
 from bot.intents.vote_requests import CLOSING_REQUEST, VOTE_COUNT, find_proposal
@@ -75,6 +76,8 @@ _REST_OF_TOPIC = re.compile(
 # These continue a statement even if all their words are common in requests.
 _NEXT_CLAUSE = re.compile(r", (?:not|(?:add|put|send) it (?:on|to|in) the) ")
 _END_OF_STATEMENT = re.compile(rf"(?i){CLOSING_REQUEST}|[.?!](?: |$)")
+# German capitalises the "Cluster" before a name.
+_START_OF_NAME = re.compile(rf"(?<=[a-z] )(?!Cluster )(?:{CAPITAL}[\w-]* )+$")
 _REST_OF_NAME = re.compile(rf"(?: {CAPITAL}[\w-]*)*")
 _QUOTED = re.compile(r'["“„«] ?([^"“”«»]+?) ?["”“»]')
 _PREPOSITION = re.compile(r"^(?:about|sobre|sur|über|de(?:i|l|gli|ll[aeo])|su[il]) ")
@@ -178,7 +181,24 @@ def _extend_text(intent: Intent, line: str, text: str) -> str:
     is_dated = intent.name in {"/action …", "/sig ask"}
     if text and is_dated and slots.find_dates(slots.in_english(rest)):
         return text + re.split(f"(?i){CLOSING_REQUEST}", rest)[0]
-    return text + _last_words(intent, rest) if text else ""
+    return _completed(intent, before, text, rest) if text else ""
+
+
+def _completed(intent: Intent, before: str, text: str, rest: str) -> str:
+    if intent.name == "/sig clusters add":
+        return _whole_name(before, text, rest)
+    return text + _last_words(intent, rest)
+
+
+def _whole_name(before: str, text: str, rest: str) -> str:
+    """Complete a cluster's name on both sides, and keep a country that follows it."""
+    start = _START_OF_NAME.search(before)
+    end = _REST_OF_NAME.match(rest)
+    opening = start[0] + text if start else text
+    name = opening + end[0] if end else opening
+    to_the_end = (opening + rest).rstrip(".")
+    bare_name, country = country_names.split_country(to_the_end)
+    return to_the_end if country and bare_name == name else name
 
 
 def _is_only_a_time(text: str) -> bool:
@@ -197,6 +217,4 @@ def _last_words(intent: Intent, rest: str) -> str:
     if is_title or (goes_on and intent.name in _SENTENCES):
         return clauses
     last_words = _LAST_WORDS.match(rest) if intent.name in _STATEMENTS else None
-    if intent.name == "/sig clusters add":
-        last_words = _REST_OF_NAME.match(rest)
     return last_words[0] if last_words else ""

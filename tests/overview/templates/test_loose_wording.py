@@ -391,10 +391,28 @@ def test_survey_keeps_the_words_before_a_colon(opening, question):
     assert offered(f"{opening} {question}?") == [f"/sig ask {question}"]
 
 
-def test_new_cluster_keeps_its_whole_name():
-    assert offered("add a new cluster Health Valley Netherlands") == [
-        "/sig clusters add Health Valley Netherlands"
-    ]
+@pytest.mark.parametrize(
+    "name",
+    [
+        "Health Valley Netherlands",
+        "Baltic Health",
+        "Baltic Health, Estonia",
+        "Nordic Care Hub, Norway",
+    ],
+)
+def test_new_cluster_keeps_its_whole_name(name):
+    assert offered(f"add a new cluster {name}") == [f"/sig clusters add {name}"]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Please add a new cluster Baltic Health, thanks",
+        "Please add a new Cluster Baltic Health",
+    ],
+)
+def test_words_around_a_new_cluster_are_not_its_name(text):
+    assert offered(text) == ["/sig clusters add Baltic Health"]
 
 
 @pytest.mark.parametrize(
