@@ -29,7 +29,8 @@ IN_GROUP = "home_in_group"
 _MAX_LABEL = 75
 _MAX_OPTIONS = 100
 _MAX_BUTTONS = 20
-_MAX_SECTIONS = 40
+# More full sections would exceed Slack's limit for a message.
+_MAX_SECTIONS = 4
 _MAX_TOPIC_WORDS = 4
 # Slack allows 2,000 characters in a button's value.
 _MAX_VALUE = 1900
@@ -52,7 +53,7 @@ _HOW_TO_UNDO = (
 )
 _TOO_MANY_ACTIONS = (
     f"I can add up to {MAX_NEW_ACTIONS} actions at a time, so I haven't saved any of "
-    "these. Please split the list and send each part separately."
+    "these. Please split the list and send each part separately. Here's what you wrote:"
 )
 _TOO_LONG_TO_ASK = (
     "You're in several groups, and this message is too long for me to ask which one "

@@ -312,6 +312,7 @@ def test_conversation_replies_are_valid_messages():
         picker.NO_GROUP,
         conversation.group_question(groups, "x" * 1800),
         conversation.group_question(groups, "x" * 5000),
+        conversation.too_many_actions(["Anna to book a room " * 50] * 30),
     ):
         playground_validation.check_blocks(post.content()["blocks"])
         modal = messages.as_view(post, "{}").to_dict()
