@@ -14,6 +14,7 @@ from bot.domain.minutes.notes.prose import gives_work
 _OWNER = rf"I|(?i:we all|all|every(?:one|body))|{CAPITALISED}"
 _WILL = r"(?: will|['\u2019]ll| is going to)"
 _NEXT_CLAUSE = rf"(?:I [a-z]|(?:{_OWNER})(?:{_WILL}| to| [a-z]+s) ).+"
+# "First Jo books it, then Al pays", but not "If it is free, then Al will book it".
 _IN_ORDER = re.compile(
     r"(?!.*\b(?i:if|unless|in case) )(?:First,? )?(.+?), (?:and )?(?:then|after that) "
     f"({_NEXT_CLAUSE})"
@@ -37,6 +38,7 @@ _LEAD_INS = tuple(
     )
 )
 _RESPONSIBLE = re.compile(rf"^For (the [\w -]{{1,60}}?),? {_NAME} is responsible\b")
+# "Comments from everyone by 3 May, please".
 _FROM_ALL = re.compile(
     rf"^(?!.*\b{signals.PAST}\b)(?:Need )?([\w ]{{1,80}}) "
     r"from (?:every(?:one|body)|all|each of you)"
@@ -53,6 +55,7 @@ _TIME = any_of(rf"""tomorrow, (?:today|tomorrow) (?:morning|afternoon),
     (?:by|before|until|till|for|in|on|after|within) (?:\w+ ){{0,4}}?{_PERIOD},
     (?:before|until|for|after) (?:the |our )?(?:\w+ )?(?:{_EVENT})""")
 _CIRCUMSTANCE = r"(?:For|As soon as|Once|Before|After)(?: (?!that |if |and )\w+){1,7}?"
+# The time belongs to the first task, so a second one is kept apart as ``rest``.
 _TIME_FIRST = re.compile(
     r"(?P<label>(?:[^:]{1,60}: )?)"
     rf"(?P<time>(?i:{_TIME})|{_CIRCUMSTANCE}(?= (?:{_OWNER}){_WILL})),? "

@@ -56,6 +56,7 @@ _OTHER_PARTY = r"(?:ask|invit|contact|visit|call|remind)\w*|mee?t|with|to the"
 _NEEDS_ANTECEDENT = re.compile(r"They |(?:He|She) \w+s (?:it|them)\b")
 # Like "It costs 400 euros", which brings in nobody for "he" or "she" to mean.
 _ASIDE = re.compile(r"(?:It|They|This|That)\b(?:(?! (?:the|an?|our|their) )[^A-Z])+")
+# A short sentence of four or more words that sets no task itself.
 _CONTEXT = re.compile(r"(?!.* will )(?=(?:\S+ ){3})[^():;]{1,80}")
 _MONTH_OR_PLACE = re.compile(r"(?:(?<=\d )|(?<= in ))[A-Z]\w+")
 _SAME_DATE = re.compile(r",? (?:by |with )?(?:the )?same (?:date|deadline)(?=\W*$)")
@@ -176,7 +177,7 @@ class ProseTaskCollector:
         if found is None or line.is_struck or self._assigned[MAX_ITEMS:]:
             return False
         label, task = found
-        subject = topic if topic and topic in label else label or topic
+        subject = _subject_for(label, topic)
         for action in read_tasks(task, self._reader):
             is_new = self._reader.is_ahead(action) or not is_review
             firm = replace(action, selected=is_new and not action.is_done)
@@ -267,6 +268,12 @@ def _subject_of(sentence: str, before: str, people: NameRecogniser) -> str:
     clause, writers_task, _ = sentence.partition(", I")
     noun = prose.only_noun(clause if writers_task else before, people)
     return "" if vocabulary.mentions(_NO_TOPIC, noun) else noun
+
+
+def _subject_for(label: str, topic: str) -> str:
+    """Prefer the words before a task, unless the topic is a shorter form of them."""
+    is_shorter = bool(topic) and topic in label
+    return label if label and not is_shorter else topic
 
 
 def _context_of(sentence: str, before: str) -> str:
