@@ -22,7 +22,7 @@ from templates.actions.edit_modals import cluster_menu, read_day
 from templates.common import forms
 from templates.common.expandable import ExpandableModal
 from templates.common.messages import Post, paragraph
-from templates.common.text import mrkdwn, split_for_sections, truncate
+from templates.common.text import mrkdwn, returned_text, truncate
 from templates.common.words import long_date
 from templates.meetings.formatting import day
 
@@ -31,7 +31,6 @@ NO_MEETING = "none"
 # Fields that have no input and travel in the modal's metadata.
 _LINKS = ("decision", "practice", "section", "agenda_item", "permalink", "said_by")
 _SHORT = 300
-_MAX_SECTIONS = 40
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -174,7 +173,7 @@ def too_long(raw_text: str) -> Post:
         "the task in one sentence and keep the rest in a document. Here's what you "
         "wrote:"
     )
-    return Post.of(text, map(mrkdwn, split_for_sections(raw_text)[:_MAX_SECTIONS]))
+    return Post.of(text, returned_text(raw_text))
 
 
 def _summary(view: ActionView) -> str:

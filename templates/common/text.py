@@ -289,6 +289,8 @@ def slug(text: str) -> str:
 # escaped.
 _PIECE = 450
 _SECTION_LIMIT = 2900
+# More full sections would exceed Slack's limit for a message.
+_MAX_SECTIONS = 4
 
 
 def split_for_sections(text: str) -> list[str]:
@@ -304,3 +306,11 @@ def split_for_sections(text: str) -> list[str]:
         pieces[-1] += word
         length += escaped
     return pieces
+
+
+def returned_text(text: str) -> list[str]:
+    """Return as much of someone's text as one message holds, in escaped sections."""
+    pieces = split_for_sections(text)
+    is_cut = len(pieces) > _MAX_SECTIONS
+    note = ["_The rest is too long for a Slack message._"] if is_cut else []
+    return [*map(mrkdwn, pieces[:_MAX_SECTIONS]), *note]

@@ -19,7 +19,7 @@ from bot.intents.choices import Choice, Invocation, Recognition
 from templates.common import buttons, forms, menus
 from templates.common.help import Help
 from templates.common.messages import Post, button, paragraph
-from templates.common.text import mrkdwn, plain, split_for_sections, truncate
+from templates.common.text import mrkdwn, plain, returned_text, truncate
 from templates.group.members import member_name
 from templates.group.picker import group_modal
 from templates.imports.uploads import reclassify_button
@@ -29,8 +29,6 @@ IN_GROUP = "home_in_group"
 _MAX_LABEL = 75
 _MAX_OPTIONS = 100
 _MAX_BUTTONS = 20
-# More full sections would exceed Slack's limit for a message.
-_MAX_SECTIONS = 4
 _MAX_TOPIC_WORDS = 4
 # Slack allows 2,000 characters in a button's value.
 _MAX_VALUE = 1900
@@ -117,8 +115,7 @@ def small_talk(sig: Sig, intent: str) -> Post:
 
 def too_many_actions(tasks: Sequence[str]) -> Post:
     """Refuse a long list of new actions, and return ``tasks`` to their author."""
-    pieces = split_for_sections(decode_slack("\n".join(tasks)))
-    return Post.of(_TOO_MANY_ACTIONS, map(mrkdwn, pieces[:_MAX_SECTIONS]))
+    return Post.of(_TOO_MANY_ACTIONS, returned_text(decode_slack("\n".join(tasks))))
 
 
 def confirmation(

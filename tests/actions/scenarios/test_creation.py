@@ -145,6 +145,14 @@ def test_overlong_title_is_kept_as_detail(slack, convenor, people):
     assert str(answer.blocks).count("figures") == 300
 
 
+def test_text_too_long_to_give_back_whole_still_gets_an_answer(slack, people):
+    text = "send the figures " * 1000
+
+    answer = run_command(slack, people[0], "/action", text, "too long for an action")
+
+    assert "The rest is too long" in str(answer.blocks)
+
+
 @pytest.mark.parametrize("is_command", [True, False])
 def test_each_listed_action_is_previewed_and_saved(slack, convenor, people, is_command):
     member = people[0]
