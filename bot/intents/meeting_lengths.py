@@ -5,7 +5,11 @@ import re
 from bot.domain.meetings import Meeting
 from bot.intents import slots
 
-MEETING = r"(?:[\w '\u2019]{,25}\bmeeting(?: (?:on|of|in) [\w .]{,20}?)?|M-\d+)"
+_NEW_MEETING = r"[\w ]{,25}\b(?:an?|another) (?:\w+ )?meeting"
+MEETING = (
+    rf"(?:(?!{_NEW_MEETING})[\w '\u2019]{{,25}}\bmeeting"
+    r"(?: (?:on|of|in) [\w .]{,20}?)?|M-\d+)"
+)
 _ENDS_AT = r"(?:will |should |must )?(?:ends?|finish(?:es)?) at "
 _CLOCK = r"\d[\d:.h]*(?: ?[ap]m)?"
 _START_AND_END = re.compile(

@@ -1038,3 +1038,10 @@ def test_deadline_is_no_request_for_a_meeting(text):
 )
 def test_request_for_a_meeting_may_mention_an_end(text):
     assert offered(text)[0].startswith("/meeting schedule")
+
+
+@pytest.mark.parametrize("meeting", ["a meeting", "a new meeting", "an extra meeting"])
+def test_new_meeting_with_an_end_changes_no_other(meeting):
+    lines = offered(f"schedule {meeting} on Friday that ends at 17:00")
+
+    assert lines[0].startswith("/meeting schedule")
