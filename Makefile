@@ -31,7 +31,7 @@ ifneq ($(shell cat $(READY) 2>/dev/null),$(CURDIR))
 $(shell rm -f $(READY) $(TOOLS) $(SEMANTIC) $(MUTMUT))
 endif
 
-.PHONY: install semantic demo test test-rest test-ci test-all seeds moments coverage check format bench crash fuzz mutate life soak simulate schema signatures container strings intents wishes refused picture lock clean
+.PHONY: install semantic demo test test-rest test-ci test-all seeds moments coverage check format bench crash fuzz mutate life soak simulate schema signatures container strings notes intents wishes refused picture lock clean
 
 install: $(READY)  ## runtime dependencies: the bot, the demo, PDF, Word, charts, PostgreSQL
 
@@ -143,6 +143,9 @@ strings: $(READY)  ## all user-facing text, for proofreading
 
 intents wishes: $(TOOLS)  ## train the intent classifier on bot/intents/*.txt
 	PYTHONPATH=.:tests $(BIN)/python tests/tools/train_intents.py
+
+notes: $(TOOLS)  ## train the classifiers for free notes on tests/data/notes_training/
+	PYTHONPATH=.:tests $(BIN)/python tests/tools/train_notes.py
 
 refused: $(TOOLS)  ## user scenarios while Slack fails, then a simulated month of failures
 	$(BIN)/pytest tests/delivery/test_random_errors.py --refused-scenes 300

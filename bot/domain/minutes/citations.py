@@ -26,6 +26,8 @@ _SEVERAL_SUBJECTS = re.compile(
     r"(?:(?: are| were| have been)(?: both| all)?|:| -) "
 )
 _NO_SUBJECT = "has have was were she he already now also finally obviously"
+# A title would not begin with one of these.
+_OPENS_SENTENCE = "^(?:i|we|s?he|they|it|(?:is )?(?:mine|yours))"
 _OPENING_WORDS = 4
 _MAX_LIST = 200
 
@@ -49,6 +51,8 @@ class Citation:
         """Whether it says how the action stands, unlike "A-1 Flyer - Anna"."""
         opening = " ".join(self.after.split()[:_OPENING_WORDS])
         is_on_topic = self.has_title or stems(self.title) & stems(self.after)
+        if not self.before and vocabulary.mentions(_OPENS_SENTENCE, self.after):
+            return True
         return states_progress(self.before + (self.after if is_on_topic else opening))
 
     def report(self, key_of: Callable[[str], str]) -> str:

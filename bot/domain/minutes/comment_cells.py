@@ -17,7 +17,7 @@ from bot.domain.minutes.notes.vocabulary import PARTICIPLE, mentions
 # In prose, "she is on leave in May" is more usual than "she will finish in May".
 _NO_DEADLINE = re.compile(
     rf"(?<! it )(?<! them )\bin (?:{'|'.join(month_name[1:])})\b(?! \d\d?\b)"
-    r"|\b(?:last|since) \w+day"
+    r"|\b(?:last|since) \w+day|\bwill be discussed\b[^,.;]*"
     r"|\b(?:is|are) (?:ill|away|off|leaving|on (?:leave|holiday))\b(?:(?! so )[^,.;])*"
 )
 _UNTIL_NEXT_MEETING = "(?:to|until|till|by|before) (?:the )?next (?:meeting|time|call)"

@@ -1,6 +1,7 @@
 """Judge from a report in free notes how far a task has got."""
 
 import re
+from collections.abc import Iterator
 from enum import Enum, auto
 
 from bot.domain.common.files.content import LINK
@@ -158,6 +159,8 @@ def subject_of(report: str) -> str:
 def progress_of(report: str, task: str, *, is_listed: bool) -> Progress:
     """Return how a task stands; ``is_listed`` if the report is in a list of actions."""
     report = _without_content(_SEE_LINK.sub("", report), task)
+    if mentions(r"^\w*read", task) and report.startswith(task):
+        report = report.partition(" ")[2]  # or the title itself would say "read"
     sentences = split_statements(report)
     firm = [each for each in sentences if not signals.is_doubtful(each)]
     others = _without_words_of(task, report)
@@ -176,6 +179,25 @@ def progress_of(report: str, task: str, *, is_listed: bool) -> Progress:
     if is_unfinished(others) or not mentions(_OUTCOME, _status_in(others)):
         return Progress.OPEN
     return _extent_of(report, task, is_listed=is_listed)
+
+
+def signs_in(remark: str, task: str) -> Iterator[str]:
+    """Yield the name of each sign of progress, or of its absence, in a remark."""
+    others = _without_words_of(task, remark)
+    signs = {
+        "result": mentions(results_of(task), remark),
+        "outcome": mentions(_OUTCOME, others),
+        "called off": mentions(signals.CALLED_OFF, others),
+        "change": mentions(signals.CHANGE, others),
+        "doubt": signals.is_doubtful(others),
+        "setback": mentions(_SETBACK, others),
+        "remainder": mentions(_UNFINISHED, others),
+        "unfinished": is_unfinished(others),
+        "partial": _is_partial(remark, task),
+        "stage": _names_stage(remark, task),
+        "several steps": last_step(task) != task,
+    }
+    return (name for name, is_present in signs.items() if is_present)
 
 
 def _without_content(report: str, task: str) -> str:
@@ -228,8 +250,7 @@ def _status_in(report: str) -> str:
 def _extent_of(report: str, task: str, *, is_listed: bool) -> Progress:
     """Return how much of a task the report of an outcome covers."""
     status = _status_in(report)
-    parts = (stems(status) - stems(task)) & stems(_PARTS)
-    if parts or _is_partial(status, task) or may_decide(status):
+    if _names_stage(status, task) or _is_partial(status, task) or may_decide(status):
         return Progress.UNCLEAR
     has_result = mentions(f"{results_of(task)}|closed|ok", report)
     label = stems(report.partition(": ")[0])
@@ -243,6 +264,10 @@ def _extent_of(report: str, task: str, *, is_listed: bool) -> Progress:
         return Progress.DONE
     is_only_talk = not mentions(_OUTCOME, _ADJECTIVE.sub("", _TALK.sub("", status)))
     return Progress.UNCLEAR if is_only_talk else Progress.PROBABLY_DONE
+
+
+def _names_stage(report: str, task: str) -> bool:
+    return bool((stems(report) - stems(task)) & stems(_PARTS))
 
 
 def _drops(sentence: str, task: str) -> bool:

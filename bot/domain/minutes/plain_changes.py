@@ -19,6 +19,8 @@ from bot.domain.minutes.notes.signals import (
     is_question,
 )
 from bot.domain.minutes.notes.vocabulary import HEDGE, mentions
+from bot.domain.minutes.notes.word_features import IsMember
+from bot.domain.minutes.progress_estimates import sets_deadline
 from bot.domain.minutes.task_results import results_of
 from bot.domain.minutes.task_words import stems
 
@@ -56,10 +58,16 @@ _WORDS_AFTER_THE = re.compile(r"(?i)\bthe (\w+(?: \w+)?)")
 _PART_OF_TASK = "date deadline term rest"
 
 
-def with_plain_changes(item: NotesItem, history: History) -> NotesItem:
+def with_plain_changes(
+    item: NotesItem, history: History, is_member: IsMember
+) -> NotesItem:
     """Apply the hints from a report such as "Moved to 1 March" or "Jo takes over"."""
     sentences = split_statements(item.comment)
     change = " ".join(dropwhile(_states_no_change, sentences))
+    is_deadline = mentions(_DEADLINE, change)
+    if item.hinted.due and not is_deadline:
+        is_deadline = sets_deadline(item.comment, item.outcome.text, is_member)
+        change = change or sentences[-1]
     if not change or _is_unsettled(change):
         return item
     if any(_is_about_other_work(each, item) for each in sentences):
@@ -67,7 +75,7 @@ def with_plain_changes(item: NotesItem, history: History) -> NotesItem:
     # "The room is booked, but moved to 3 May" may be finished work.
     if mentions(f"(?:is|are|been) (?:{results_of(item.outcome.text)})", change):
         return item
-    if item.hinted.due and not _is_deadline(change, item, history):
+    if item.hinted.due and not (is_deadline and _is_own_date(change, item, history)):
         return item
     return replace(
         item,
@@ -96,10 +104,10 @@ def _states_no_change(sentence: str) -> bool:
     return not mentions(f"{_DEADLINE}|{HANDOVER}", sentence)
 
 
-def _is_deadline(change: str, item: NotesItem, history: History) -> bool:
+def _is_own_date(change: str, item: NotesItem, history: History) -> bool:
     """Whether a report's only date is the task's, unlike "The fair moved to 3 May"."""
     own = stems(f"{item.outcome.text} {_PART_OF_TASK}")
     subjects = (*_SUBJECT.findall(change), *_BARE_SUBJECT.findall(change))
     is_own = all(stems(subject) & own for subject in subjects)
     has_one_date = len({*coming_days(item, history)}) == 1
-    return is_own and has_one_date and mentions(_DEADLINE, change)
+    return is_own and has_one_date

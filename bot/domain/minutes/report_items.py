@@ -21,6 +21,7 @@ _LABELLED_PROMISE = re.compile(r"[^:]{1,60}: will be \w+")
 _CONTINUATION = re.compile(
     r"(?:Do|Finish|Complete|Have)(?: it| them)?(?: instead)?(?= \(| of |$)"
     r"|Deliver(?= \(|$)|Pick (?:it|this|that) up(?= again)"
+    r"|Keep (?:on )?\w+ing(?= \(|$)"
     r"|Get (?=until |till |\w+ more (?:week|month)|another (?:week|month))"
 )
 _LABELLED_ENTRY = re.compile(
@@ -57,6 +58,11 @@ def is_report(item: NotesItem) -> bool:
     else:
         is_task = bool(item.owners) and not _STATEMENT.search(item.text)
     return not is_task and (item.is_done or item.is_open or not item.selected)
+
+
+def is_mere_guess(item: NotesItem) -> bool:
+    """Whether only the classifier takes a sentence for a task."""
+    return item.is_suggestion and not item.warning
 
 
 def is_status_of(item: NotesItem, action: NotesItem) -> bool:

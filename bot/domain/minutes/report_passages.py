@@ -21,6 +21,7 @@ from bot.domain.minutes.notes.round_table import split_after_result
 from bot.domain.minutes.notes.vocabulary import FEW, mentions
 from bot.domain.minutes.report_items import (
     has_continuation,
+    is_mere_guess,
     is_report,
     repeats_verb,
     sets_task,
@@ -271,7 +272,7 @@ def _read_sentence(
 
 def _is_new(item: NotesItem) -> bool:
     is_promise = not item.selected and mentions(_PROMISE, item.text)
-    if is_promise or mentions(_ALTERS, item.text):
+    if is_promise or is_mere_guess(item) or mentions(_ALTERS, item.text):
         return False
     return item.is_decision or not (item.numbers or is_report(item))
 

@@ -15,6 +15,7 @@ from bot.domain.minutes.notes.prose import reports_ongoing_work
 from bot.domain.minutes.notes.vocabulary import mentions
 from bot.domain.minutes.report_items import (
     continues_task,
+    is_mere_guess,
     is_report,
     is_status_of,
     repeats_verb,
@@ -61,9 +62,11 @@ def _as_review(item: NotesItem, actions: Sequence[NotesItem]) -> NotesItem:
 
 
 def may_only_cite(item: NotesItem) -> bool:
-    """Whether an item refers to a known action without closing it."""
+    """Whether an item refers to a known action without clearly closing it."""
+    if item.is_done:  # "A-1: I paid it, closed" has none of its title's words
+        return bool(item.row and item.choices) and not starts_with_verb(item.text)
     is_known = item.row or item.numbers or item.choices or item.is_review
-    return bool(is_known) and not (item.is_decision or item.is_done)
+    return bool(is_known) and not item.is_decision
 
 
 def stated_numbers(draft: NotesDraft) -> set[int]:
@@ -114,7 +117,7 @@ def unless_reported(
     """Drop an item that is only a report; untick it if a resend would tick it."""
     own = [each.action.numbers for each in reports if item in each.items]
     is_change = any(numbers in changed for numbers in own)
-    if _only_alters(item, reports):
+    if _only_alters(item, reports) or (own and is_mere_guess(item)):
         return None
     if item.is_decision:
         return _unticked(item) if is_change and not item.selected else item
@@ -149,6 +152,9 @@ def _only_cites(item: NotesItem, report: Report) -> bool:
     if not may_only_cite(item):
         return False
     action = report.action
+    if item.is_done:
+        is_closed = report.is_cited and report.progress is Progress.DONE
+        return is_closed and (*item.choices,) == action.numbers
     remark = after_title(item.cells.text, action.outcome.text)
     if remark == "":
         has_status = item.is_open or item.is_carried_forward

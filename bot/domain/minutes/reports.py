@@ -20,6 +20,7 @@ from bot.domain.minutes.notes.people import starts_with_verb
 from bot.domain.minutes.notes.prose import plain_lines, split_statements
 from bot.domain.minutes.notes.vocabulary import mentions
 from bot.domain.minutes.notes.written_names import without_at_signs, without_surnames
+from bot.domain.minutes.progress_estimates import revised
 from bot.domain.minutes.report_items import continues_task, verb_of
 from bot.domain.minutes.report_matching import assign, evidence_for
 from bot.domain.minutes.report_passages import Passage, Sentence, read_passages
@@ -35,7 +36,10 @@ _NEW_NEED = "^we (?:still |also |now )?need an?"
 _CONVINCING = 3
 _UNDER_WAY = "still working on (?:it|this)|in progress|not (?:yet )?started"
 _FOR_ALL = {Progress.OPEN, Progress.PROBABLY_DROPPED}
-_PROBABLE = {Progress.PROBABLY_DONE, Progress.PROBABLY_DROPPED}
+_PROBABLE = {
+    Progress.DONE: Progress.PROBABLY_DONE,
+    Progress.DROPPED: Progress.PROBABLY_DROPPED,
+}
 _SEVERAL = re.compile(
     r"(?i)(?:(?P<both>both)|all) (?P<subject>(?:\w+ ){0,2}\w+s) (?:are|were|have) "
 )
@@ -149,15 +153,22 @@ def _report(
         said = _without_speaker(without_surnames(words, key_of), action, key_of)
     is_cited = citation is not None
     task = without_surnames(action.outcome.text, key_of)
-    progress = progress_of(said, task, is_listed=bool(read) or is_cited)
+    by_rules = progress_of(said, task, is_listed=bool(read) or is_cited)
+    is_convincing = is_cited or evidence_for(action, passage) >= _CONVINCING
+    progress = revised(by_rules, said, task, key_of)
+    is_guess = progress in _PROBABLE.values() or only_looks_ahead(words)
+    # "A-1: introduction finished" may be about a part, or about another action.
+    is_named = not stems(task).isdisjoint(stems(words) | stems(said))
+    may_be_ticked = is_convincing and is_named and not action.is_copy
+    if progress is not by_rules and not may_be_ticked:
+        progress = _PROBABLE.get(progress, progress)
     is_ticked = any(item.is_done and not item.is_cancelled for item in read)
     if is_ticked and progress is Progress.OPEN and not is_unfinished(words):
         progress = Progress.PROBABLY_DONE
+        is_guess = True
     # A report on a task for all clusters may be about only one of them.
     is_whole = is_cited and progress is Progress.DONE and not any(first.people)
     is_shared = action.is_copy and progress not in _FOR_ALL and not is_whole
-    is_guess = progress in _PROBABLE or only_looks_ahead(words)
-    is_convincing = is_cited or evidence_for(action, passage) >= _CONVINCING
     if is_shared or (is_guess and not is_convincing):
         progress = Progress.UNCLEAR
     return Report(

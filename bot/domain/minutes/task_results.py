@@ -84,6 +84,10 @@ _REFUSAL = re.compile(
     rf"(?i){signals.DECIDED_AGAINST} (?P<verb>\w+) (?P<object>[^,;.]+?)"
     r"(?: after all| any ?more)?(?:[,;.]|$| because )"
 )
+_DROPPED_OBJECT = re.compile(
+    r"(?i)\b(?:drop|cancel|skip|scrap)\w* the (?!action|task|idea|item|point|plan)"
+    r"(\w+(?: \w+)?)"
+)
 # A meeting or a booking that is cancelled has to be arranged again.
 _ARRANGES = "meet visit call hold run host organise organize book reserve arrange find"
 _PARTICLE = r"(?: (?:out|a?round|in(?= the | his | her | our |\W*$)|up|off)\b)?"
@@ -120,10 +124,10 @@ _TOPIC = re.compile(r" (?:for|of|about|on) (?!the (?:web)?site|the drive)(.+)")
 
 def results_of(task: str) -> str:
     """Return a pattern for the words that say that a task is finished."""
-    verb = _verb_of(task)
+    verb = last_verb(task)
     others = (words for verbs, words in _RESULTS.items() if verb in set_of(verbs))
     general = f"{_COMPLETED}|{_PUBLISHED}|{_SENT}" if _is_noun(task) else _COMPLETED
-    return f"{_DONE}|{_past_of(task)}|{next(others, general)}"
+    return f"{_DONE}|{past_of(task)}|{next(others, general)}"
 
 
 def _is_noun(task: str) -> bool:
@@ -134,10 +138,10 @@ def _is_noun(task: str) -> bool:
 
 def states_result(sentence: str, task: str) -> bool:
     """Whether a sentence is like "The page is live" or "Anna booked the room"."""
-    names_verb = stems(_verb_of(task)) <= stems(sentence)
+    names_verb = stems(last_verb(task)) <= stems(sentence)
     if mentions(_FALLS_SHORT, sentence):
         return False
-    has_verb = names_verb or mentions(_past_of(task), sentence)
+    has_verb = names_verb or mentions(past_of(task), sentence)
     if not has_verb and _is_only_a_stage(sentence, task):
         return False
     words = results_of(task)
@@ -149,7 +153,7 @@ def states_result(sentence: str, task: str) -> bool:
 
 def states_drop(sentence: str, task: str) -> bool:
     """Whether a sentence is like "The list is not needed" or "Flyer: scrapped"."""
-    is_arranged = _verb_of(task) in set_of(_ARRANGES)
+    is_arranged = last_verb(task) in set_of(_ARRANGES)
     cancelled = "cancel" if is_arranged else f"cancel|{_PASSIVE}cancell?ed"
     objects = _objects(f"{_GIVEN_UP}|{cancelled}", sentence, task)
     # A reason that names the task lets the rest use any one of its words.
@@ -160,15 +164,28 @@ def states_drop(sentence: str, task: str) -> bool:
 def is_refused(sentence: str, task: str) -> bool:
     """Whether a sentence is like "We decided not to make the flyer after all"."""
     refusal = _REFUSAL.search(sentence)
-    if refusal is None or refusal["verb"] not in {"do", _verb_of(task)}:
+    if refusal is None or refusal["verb"] not in {"do", last_verb(task)}:
         return False
     words = stems(refusal["object"])
     return bool(words) and words <= stems(task)
 
 
+def cancels_arrangement(report: str, task: str) -> bool:
+    """Whether a meeting or booking is cancelled, and so may be arranged again."""
+    return last_verb(task) in set_of(_ARRANGES) and mentions("cancell?ed", report)
+
+
+def drops_other_work(report: str, task: str) -> bool:
+    """Whether a report gives up "the lunch", or a step that its task doesn't name."""
+    if refusal := _REFUSAL.search(report):
+        return not is_refused(refusal[0], task)
+    dropped = _DROPPED_OBJECT.search(report)
+    return dropped is not None and stems(dropped[1]).isdisjoint(stems(task))
+
+
 def _products(sentence: str, task: str) -> list[str]:
     """Return "call summary" from "Call summary sent", for a task to summarise."""
-    product = _PRODUCTS.get(_verb_of(task).replace("z", "s"))
+    product = _PRODUCTS.get(last_verb(task).replace("z", "s"))
     if product is None:
         return []
     objects = _objects(_PRODUCED, sentence, task)
@@ -180,18 +197,19 @@ def _is_only_a_stage(sentence: str, task: str) -> bool:
     first_step = stems(task.partition(" ")[0]) - stems(last_step(task))
     if first_step & stems(sentence):
         return True
-    if _verb_of(task) in set_of(_COLLECTS):
+    if last_verb(task) in set_of(_COLLECTS):
         return bool(re.search(rf" from {CAPITAL}", sentence))
     return mentions(_FOR_COMMENTS, sentence) and not mentions("draft", task)
 
 
-def _verb_of(task: str) -> str:
+def last_verb(task: str) -> str:
+    """Return the verb of a task's last step, in lower case."""
     return last_step(task).partition(" ")[0].lower()
 
 
-def _past_of(task: str) -> str:
+def past_of(task: str) -> str:
     """Return a pattern for the past tense of a task's last verb."""
-    verb = _verb_of(task)
+    verb = last_verb(task)
     if verb.endswith("read"):
         return re.escape(verb)
     irregular = [past for past, base in vocabulary.IRREGULAR.items() if base == verb]

@@ -196,7 +196,7 @@ def test_own_decision_is_ticked_beside_marked_ones(group):
 def test_loosely_worded_task_of_a_member_is_offered(group):
     cases = {
         "Piet writes a concept note for next meeting.": [True],
-        "Piet should send the template to everyone (I will tell him).": [False],
+        "Piet should send the template to everyone (I will tell him).": [True],
         "Piet sent the slides for next meeting.": [],
         "New:\n- flyer for the fair - Piet, 28 April": [True],
         "- talk at the fair - Piet, 3 February": [],
@@ -232,8 +232,11 @@ def accepted(group, text):
     group.confirm(group.do(answers.accept_overlooked, token=token))
 
 
-def test_report_in_other_words_closes_an_action_only_once_accepted(group):
-    text = "Anna has paid for the Zoom licence.\n\nWe killed the registration page."
+def test_uncertain_report_closes_an_action_only_once_accepted(group):
+    text = (
+        "Apparently Anna has paid for the Zoom licence.\n\n"
+        "I think we killed the registration page."
+    )
     draft = group.preview(2, text).draft
     assert not any(item.selected for item in (*draft.items, *draft.to_review))
 
@@ -243,7 +246,7 @@ def test_report_in_other_words_closes_an_action_only_once_accepted(group):
 
 
 def test_action_that_is_ticked_as_done_is_not_offered_for_cancelling(group):
-    draft = group.preview(2, "We killed the registration page.").draft
+    draft = group.preview(2, "I think we killed the registration page.").draft
     (at,) = (at for at, item in draft.unmentioned.items() if item.numbers == (4,))
 
     assert draft.overlooked
@@ -589,7 +592,7 @@ def test_report_that_settles_one_action_leaves_the_others_alone(group):
 def test_date_of_an_event_is_offered_as_a_decision(group):
     draft = group.preview(2, "The fair will take place on 14 October.").draft
 
-    assert [item.is_decision for item in draft.overlooked.values()] == [True]
+    assert [item.is_decision for item in draft.items] == [True]
 
 
 def test_attendees_are_read_in_informal_words(group):
@@ -816,7 +819,7 @@ def test_plain_tasks_and_decisions_start_ticked(group, head):
         "We went back and forth and settled on a webinar.": True,
         "We have therefore chosen the green logo.": True,
         "Two stands were free, we're going with the corner one.": True,
-        "We use the green logo.": False,
+        "We use the green logo.": True,
     }
     for line, is_ticked in cases.items():
         items = group.preview(2, f"{head}\n\n{line}").draft.items

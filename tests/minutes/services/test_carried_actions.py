@@ -77,7 +77,7 @@ def test_row_with_a_short_name_and_a_status_is_still_a_report(group):
 
     view = group.preview(2, f"Task from January | Responsible | Situation\n{row}")
 
-    (offer,) = view.draft.overlooked.values()
+    (offer,) = view.draft.items
     assert (offer.numbers, offer.is_cancelled) == ((2,), True)
 
 

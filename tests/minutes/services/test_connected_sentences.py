@@ -2,7 +2,7 @@
 
 import pytest
 
-from support.meetings.offers import offers, with_open
+from support.meetings.offers import offers, ticked_or_not, with_open
 
 pytestmark = pytest.mark.extended
 
@@ -154,8 +154,8 @@ def test_list_of_owners_shares_its_verb(group, text, expected):
         "Anna stays chair for another year",
     ],
 )
-def test_settled_matter_is_suggested(group, text):
-    assert offers(group, f"{text}.") == [f"? Decision: {text}"]
+def test_settled_matter_is_offered(group, text):
+    assert ticked_or_not(offers(group, f"{text}.")) == [f"Decision: {text}"]
 
 
 @pytest.mark.parametrize(
@@ -451,8 +451,8 @@ def test_plain_decision_is_ticked(group, sentence):
         "Anna was elected co-chair",
     ],
 )
-def test_possible_decision_is_suggested(group, sentence):
-    assert offers(group, f"{sentence}.") == [f"? Decision: {sentence}"]
+def test_possible_decision_is_offered(group, sentence):
+    assert ticked_or_not(offers(group, f"{sentence}.")) == [f"Decision: {sentence}"]
 
 
 @pytest.mark.parametrize(

@@ -122,7 +122,7 @@ def test_a_formal_word_does_not_hide_casual_items(group, remark):
     found = offers(group, f"Apologies: Marta\n\n{remark}\n\n{CASUAL}")
 
     assert "Piet: Print the signs" in found
-    assert "? Decision: We use Teams from now on" in found
+    assert "Decision: We use Teams from now on" in found
 
 
 def test_formal_minutes_may_give_a_member_a_task_in_the_present_tense(group):

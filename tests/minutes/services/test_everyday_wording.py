@@ -95,7 +95,8 @@ def test_another_members_work_is_not_ticked(group):
 def test_praise_for_a_presentation_is_a_report(group):
     draft = draft_of(group, "Anna presented the programme, everyone happy with it.")
 
-    assert [item.numbers for item in draft.overlooked.values()] == [(5,)]
+    assert [item.numbers for item in draft.to_review if item.selected] == [(5,)]
+    assert not draft.items
 
 
 def test_title_has_no_request_or_passing_date(group):

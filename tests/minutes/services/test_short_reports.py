@@ -50,10 +50,10 @@ def test_plain_result_is_ticked(group, line, number):
     assert readings(group, line) == {number: "ticked"}
 
 
-def test_other_outcome_of_the_object_is_suggested(group):
-    assert readings(group, "venue - ok") == {1: "suggested"}
-    assert readings(group, "Venue: OK") == {1: "suggested"}
-    assert readings(group, "venue OK, survey not yet") == {1: "suggested"}
+def test_other_outcome_of_the_object_is_offered(group):
+    assert readings(group, "venue - ok").keys() == {1}
+    assert readings(group, "Venue: OK").keys() == {1}
+    assert readings(group, "venue OK, survey not yet").keys() == {1}
 
 
 @pytest.mark.parametrize(
@@ -83,10 +83,10 @@ def test_promise_in_the_passive_is_a_new_date_and_no_decision(group, promise):
     assert not group.decisions()
 
 
-def test_plan_for_the_object_is_still_suggested_as_a_decision(group):
+def test_plan_for_the_object_is_still_a_decision(group):
     draft = group.preview(2, f"{OPENING}The survey will be anonymous.").draft
 
-    assert [item.is_decision for item in draft.overlooked.values()] == [True]
+    assert [item.is_decision for item in draft.items] == [True]
 
 
 @pytest.mark.parametrize("heading", ["Actions", "Action points:", "To do's:"])
@@ -246,10 +246,10 @@ def test_list_with_another_status_ticks_nothing(group, line):
     assert "ticked" not in readings(group, line).values()
 
 
-def test_action_that_its_owner_no_longer_needs_to_do_is_suggested_as_dropped(group):
+def test_action_that_its_owner_no_longer_needs_to_do_is_dropped(group):
     draft = group.preview(2, f"{OPENING}Piet no longer needs to book a venue.").draft
 
-    assert [(i.numbers, i.status) for i in draft.overlooked.values()] == [
+    assert [(i.numbers, i.status) for i in draft.items if i.selected] == [
         ((1,), "cancelled")
     ]
 

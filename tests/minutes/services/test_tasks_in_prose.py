@@ -206,12 +206,11 @@ def test_other_reported_task_is_at_most_suggested(group, line, suggested):
         "Green light for the June workshop",
     ],
 )
-def test_agreement_in_other_words_is_suggested_as_a_decision(group, line):
+def test_agreement_in_other_words_is_offered_as_a_decision(group, line):
     draft = group.preview(2, f"We had a long talk.\n\n- {line}.").draft
 
-    assert [(i.text, i.is_decision) for i in draft.overlooked.values()] == [
-        (line, True)
-    ]
+    offered = (i for i in draft.items if i.selected or i.is_untouched)
+    assert [(i.text, i.is_decision) for i in offered] == [(line, True)]
 
 
 def test_agreed_task_without_a_deadline_is_still_a_decision(group):

@@ -122,7 +122,7 @@ def test_talk_in_the_meeting_is_no_task(group, text):
         ("We all have to read the draft by 9 March.", "*: Read the draft 9/3"),
         ("We should all update our contacts by 9 March.", "*: Update our contacts 9/3"),
         ("Each of us collects two cases by 9 March.", "*: Collect two cases 9/3"),
-        ("Comments from everyone by 9 March, please.", "? *: Comments 9/3"),
+        ("Comments from everyone by 9 March, please.", "*: Comments 9/3"),
     ],
 )
 def test_owner_in_other_words(group, text, task):

@@ -23,6 +23,11 @@ def offers(group, text):
     ]
 
 
+def ticked_or_not(found):
+    """Return offers without their question marks, where the classifier decides that."""
+    return [each.removeprefix("? ") for each in found]
+
+
 def describe(item):
     values = item.outcome
     if item.is_decision:

@@ -137,7 +137,8 @@ class ActionReader:
 
     def read_all(self, text: str, owners: tuple[str, ...] = ()) -> list[ProposedAction]:
         """Read an item that may hold several actions: "Anna to ask; Piet to answer"."""
-        written = terse.with_owner_labels(text[:MAX_ITEM_LENGTH], self.people)
+        text = self.people.with_later_author(text[:MAX_ITEM_LENGTH])
+        written = terse.with_owner_labels(text, self.people)
         text = with_omitted_verbs(written, self.people)
         actions: list[ProposedAction] = []
         start = 0

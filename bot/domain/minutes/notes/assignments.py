@@ -39,7 +39,9 @@ _ONLY_DEADLINE = re.compile(
 _DATE_IN_BRACKETS = re.compile(r"\(\d[^()]{1,20}\)\W*$")
 _HEDGE = f"{vocabulary.HEDGE}|can|could|would|(?<!the )(?<!in )may(?= [a-z])|not"
 _NO_TASK = "is|are|was|were|said|says|told|thinks"
-_SUBORDINATE = re.compile(r" (?:if|whether|who|which|that(?= (?:did|do|ha[sv]))) ")
+_SUBORDINATE = re.compile(
+    r" (?:if|whether|who|which|how|what|where|that(?= (?:did|do|ha[sv]))) "
+)
 _MAX_SENTENCES = 30
 # "Jo offered to help" and "Jo will look into this" need the sentence before them.
 _VAGUE = (

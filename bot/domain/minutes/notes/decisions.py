@@ -11,6 +11,7 @@ from bot.domain.minutes.notes import (
     loose,
     motions,
     prose,
+    signals,
     vocabulary,
     vote_words,
 )
@@ -25,6 +26,8 @@ from bot.domain.minutes.notes.models import (
     ProposedDecision,
 )
 from bot.domain.minutes.notes.participants.attendees import lists_people
+from bot.domain.minutes.notes.people import NameRecogniser
+from bot.domain.minutes.notes.sentence_kinds import Likelihood, likelihood_of
 from bot.domain.minutes.notes.vocabulary import mentions
 
 # Resolutions and agreements in the prose are lists of their own, as they may repeat.
@@ -57,6 +60,8 @@ _LACKS_SUBJECT = (
     r"|^(?:we|it was) (?:agreed|decided) (?:that we(?: will)?|(?:not )?to)"
     r" (?:\w+ (?:it|them)|do (?:so|this|that)(?=\.?$))"
 )
+# What is dropped or postponed is more often an action, which has its own report.
+_NOT_FIRM = f"{vocabulary.HEDGE}|{signals.CALLED_OFF}|{signals.CHANGE}"
 _PRONOUN = "it|them|they|s?he"
 _OWN_ITEM = (
     f"{vocabulary.ACTION}|{vocabulary.DECISION}|{vote_words.PROPOSAL}|will"
@@ -67,8 +72,11 @@ _OWN_ITEM = (
 class DecisionCollector:
     """Consumes marked decisions and the sentences between them, in order."""
 
-    def __init__(self, assembly: Assembly) -> None:
+    def __init__(
+        self, assembly: Assembly, people: NameRecogniser | None = None
+    ) -> None:
         self._assembly = assembly
+        self._people = people or NameRecogniser("", (), None)
         self._stated: list[tuple[int, ProposedDecision]] = []
         self._clear: list[ProposedDecision] = []
         self._guessed: list[ProposedDecision] = []
@@ -500,18 +508,30 @@ class DecisionCollector:
 
     def _guess(self, sentence: str, *, is_review: bool) -> None:
         is_informal = self._assembly.may_be_casual and not is_review
-        if is_informal and prose.is_clear_decision(self._with_subject(sentence)):
+        likelihood = self._likelihood_of(sentence)
+        is_possible = is_informal and likelihood is not Likelihood.UNLIKELY
+        is_likely = likelihood >= Likelihood.LIKELY and _stands_alone(sentence)
+        is_certain = is_likely and likelihood is Likelihood.CERTAIN
+        if is_informal and (
+            is_certain or prose.is_clear_decision(self._with_subject(sentence))
+        ):
             if len(self._clear) < MAX_ITEMS:
                 text = self._with_topic(as_sentence(sentence))
                 decision = ProposedDecision(text=text, agenda_item=self._agenda_item)
                 self._clear.append(decision)
         elif (
-            prose.mentions_decision(sentence)
+            is_likely
+            or prose.mentions_decision(sentence)
             or self._assembly.may_record(sentence)
-            or (is_informal and loose.may_decide(sentence))
+            or (is_possible and loose.may_decide(sentence))
         ):
             previous = self._context[-1:] if assent.is_answer(sentence) else []
             self._offer(_joined(*previous, sentence))
+
+    def _likelihood_of(self, sentence: str) -> Likelihood:
+        if not self._assembly.may_be_casual:
+            return Likelihood.UNKNOWN
+        return likelihood_of("decision", sentence, self._people)
 
     def _with_subject(self, sentence: str) -> str:
         """Replace "They" where the paragraph's last sentence is about the meeting."""
@@ -536,6 +556,15 @@ class DecisionCollector:
         if text and len(self._guessed) < limit:
             guess = ProposedDecision(text=as_sentence(text), selected=False)
             self._guessed.append(guess)
+
+
+def _stands_alone(sentence: str) -> bool:
+    """Whether a sentence is firm, and makes sense in the register by itself."""
+    if assent.is_answer(sentence) or motions.is_vague(sentence):
+        return False
+    if mentions(_NOT_FIRM, sentence) or prose.decides_nothing_now(sentence):
+        return False
+    return prose.may_be_settled(sentence) and motions.is_about_this_meeting(sentence)
 
 
 def _is_setback(sentence: str) -> bool:

@@ -61,7 +61,7 @@ class ItemCollector:
         self._reader = reader
         # Items carry their list's number, because duplicates only occur across lists.
         self._actions: list[tuple[int, ProposedAction]] = []
-        self._decisions = DecisionCollector(self._assembly)
+        self._decisions = DecisionCollector(self._assembly, reader.people)
         self._prose_tasks = ProseTaskCollector(reader, self._assembly)
         self._list = 0
         self._section = NotesSection.OTHER

@@ -33,9 +33,9 @@ _WITHIN = re.compile(
 _FIRST_PERSON = re.compile(
     r"I(?: will| shall| (?:need|have|am going|promised) to|['\u2019]ll"
     r"| (?:said|promised)(?: that)? I(?:['\u2019]d| would| will)"
-    r"|(?= (?P<present>\w+) .*\b(?:by|before|until) (?!I |we ))) "
+    r"|(?= (?P<present>(?!have )\w+) .*\b(?:by|before|until) (?!I |we ))) "
 )
-_AND_I = re.compile(r"(?:(?<= and )|(?<=[,;] ))I(?: will|['\u2019]ll)(?= )")
+_AND_I = re.compile(r"(?:(?<= and )|(?<=[,;.] ))I(?: will|['\u2019]ll)(?= )")
 _ME = re.compile(r"(?<=[a-z] )me(?![\w-])")
 _MYSELF = re.compile(r"(?:^|(?<=, )|(?<= and ))(?:[Mm]e|[Mm]yself)(?=$|, | and )")
 _EMPLOYER = re.compile(r" from (?:the )?[\w-]+(?: [\w-]+){,2}$")
@@ -50,6 +50,9 @@ _LATER_VERB = re.compile(
     r"(?! (?:next )?(?:day|week|month)))"
 )
 _MAX_NAME_WORDS = 5
+_WORD = re.compile(r"[\w-]+")
+_AUTHOR = frozenset({"i", "me", "my", "myself"})
+_EVERYONE = frozenset({"all", "everyone", "everybody", "each"})
 
 
 class NameRecogniser:
@@ -90,14 +93,19 @@ class NameRecogniser:
 
     def with_author(self, text: str) -> str:
         """Replace the "I" of "I will ..." by the author's name, if that is known."""
-        if self.author:
-            text = _AND_I.sub(lambda _: f"{self.author} will", text)
+        text = self.with_later_author(text)
         first_person = _FIRST_PERSON.match(text)
         if not (first_person and self.author):
             return text
         task = text[first_person.end() :]
         is_task = not first_person["present"] or starts_with_verb(task)
         return f"{self.author} will {task}" if is_task else text
+
+    def with_later_author(self, text: str) -> str:
+        """Replace the "I" of a later clause, as in "Jo will ask. I will write"."""
+        if not self.author:
+            return text
+        return _AND_I.sub(lambda _: f"{self.author} will", text)
 
     def with_own_name(self, owners: str) -> str:
         """Replace "me" in a list of owners by the author's name, if that is known."""
@@ -173,6 +181,18 @@ class NameRecogniser:
         if owners[1:] and not is_certain and self._is_in_group(owners[0]):
             owners = tuple(_EMPLOYER.sub("", owner) for owner in owners)
         return owners if is_certain or all(map(self._is_name, owners)) else ()
+
+    def named_in(self, sentence: str) -> tuple[str, ...]:
+        """Return the members that a sentence names, including the author and "All"."""
+        names = (self._member_called(word) for word in _WORD.findall(sentence))
+        return tuple(dict.fromkeys(filter(None, names)))
+
+    def _member_called(self, word: str) -> str:
+        if word.lower() in _AUTHOR:
+            return self.author
+        if word.lower() in _EVERYONE:
+            return "All"
+        return word if word.istitle() and self.are_members(word) else ""
 
     def leading(self, text: str) -> tuple[tuple[str, ...], str]:
         """Split "Anna to send it", "Anna: send it" or "[Anna] Send it" in two."""

@@ -181,14 +181,15 @@ _ROW_OR_STRUCK = re.compile(r"[|~]|\w\t")
 
 
 def split_statements(text: str) -> list[str]:
-    """Split a text, even an empty one, before each sentence with a capital first.
+    """Split a text, even an empty one, into sentences, also in lower-case notes.
 
     "(Action Anna)" and "3 for, 2 against" stay with the sentence that they follow.
     """
     statements = []
     done = 0
     for (_, end), (start, _) in pairwise(sentence_spans(text)):
-        if text[end:start] == " " and text[start].isupper():
+        is_in_lower_case = text[done].islower() and text[start].islower()
+        if text[end:start] == " " and (text[start].isupper() or is_in_lower_case):
             statements.append(text[done:end])
             done = start
     return [*statements, text[done:]]

@@ -13,6 +13,7 @@ from bot.domain.minutes.notes import (
 )
 from bot.domain.minutes.notes.actions import (
     ActionReader,
+    as_sentence,
 )
 from bot.domain.minutes.notes.agreements import Assembly
 from bot.domain.minutes.notes.assignments import (
@@ -37,6 +38,7 @@ from bot.domain.minutes.notes.people import (
     starts_with_verb,
 )
 from bot.domain.minutes.notes.reported_tasks import reported_task
+from bot.domain.minutes.notes.sentence_kinds import Likelihood, likelihood_of
 from bot.domain.minutes.notes.task_sentences import task_sentences
 from bot.domain.minutes.notes.template.action_lines import read_tasks, with_topic
 
@@ -68,6 +70,8 @@ _DEFINITE = re.compile(r"\b(?:the|our) (?!next )|\)$")
 _DECLINES = (
     r"^(?:but )?\w+ (?:said no|declined|refused|can.?t|cannot|has no time)(?=\W*$)"
 )
+# In the present tense, these say what happened in the meeting, or are private news.
+_TALK_OR_NEWS = "presents|shows|explains|reports|new job"
 _CONDITION = f"^(?:if|unless|in case|{vocabulary.HEDGE})"
 
 
@@ -136,6 +140,8 @@ class ProseTaskCollector:
                 owners = _antecedent(sentence, before, people)
                 if _NEEDS_ANTECEDENT.match(sentence) and not owners:
                     guessed = [each for each in guessed if each.owners]
+                if not (firm or guessed or is_review or line.is_struck or is_title):
+                    guessed = self._as_written(sentence)
                 label = _label_of(sentence, people)
                 self._assigned += [_with_label(each, label) for each in firm]
                 self._guessed += [_as_guess(each, owners, topic) for each in guessed]
@@ -184,6 +190,27 @@ class ProseTaskCollector:
             self._assigned.append(_with_label(with_topic(firm, subject), label))
         return True
 
+    def _likelihood_of(self, sentence: str) -> Likelihood:
+        if not self._is_casual:
+            return Likelihood.UNKNOWN
+        return likelihood_of("task", sentence, self._reader.people)
+
+    def _as_written(self, sentence: str) -> list[ProposedAction]:
+        """Return a likely task that no rule can reword, if it names one owner."""
+        owners = self._reader.people.named_in(sentence)
+        if len(owners) != 1 or self._likelihood_of(sentence) < Likelihood.LIKELY:
+            return []
+        is_talk = vocabulary.mentions(_TALK_OR_NEWS, sentence)
+        if is_talk or prose.is_announcement(sentence):
+            return []
+        action = ProposedAction(
+            text=as_sentence(sentence),
+            owners=owners,
+            due=self._reader.read(sentence).due,
+            is_suggestion=True,
+        )
+        return [action]
+
     def _with_same_date(self, sentence: str) -> str:
         """Replace "same date" by the due date of the task before it."""
         due = self._assigned[-1].due if self._assigned else None
@@ -215,6 +242,7 @@ class ProseTaskCollector:
 
         "Jo books the room" is ``planned`` as "Jo will book the room".
         """
+        written = sentence
         is_conditional = vocabulary.mentions(_CONDITION, sentence)
         has_arrow = bool(planned and _ARROW.match(sentence))
         is_reported = bool(planned and self._reported_task(sentence))
@@ -235,10 +263,15 @@ class ProseTaskCollector:
             or self._assigned[MAX_ITEMS:]
         )
         is_task = starts_with_verb(action.text) or ends_with_owner_and_date(sentence)
-        # Any two of a deadline, a known verb and a member as the subject will do.
-        signs = (is_dated, is_task, sentence == planned and bool(action.owners))
-        is_firm = sum(signs) > 1 and not is_doubtful
-        return (actions, []) if is_firm else ([], actions)
+        has_subject = sentence == planned and bool(action.owners)
+        likelihood = self._likelihood_of(written)
+        is_certain = likelihood is Likelihood.CERTAIN and bool(action.owners)
+        # Any two of these signs will do.
+        if sum((is_dated, is_task, has_subject, is_certain)) > 1 and not is_doubtful:
+            return actions, []
+        if likelihood is Likelihood.UNLIKELY and not (is_dated or is_task):
+            return [], []
+        return [], actions
 
 
 def _is_statement(sentence: str) -> bool:

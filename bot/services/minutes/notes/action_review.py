@@ -302,7 +302,7 @@ def _changes(
     own, history = _described(work, draft, rows)
     hinted = (with_hints(item, history, key_of) for item in own.items)
     read = (
-        with_plain_changes(item, history) if report.is_convincing else item
+        with_plain_changes(item, history, key_of) if report.is_convincing else item
         for item, report in zip(hinted, still_open, strict=True)
     )
     own = outcomes.describe(replace(own, items=tuple(read)), history)
