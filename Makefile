@@ -144,7 +144,7 @@ strings: $(READY)  ## all user-facing text, for proofreading
 intents wishes: $(TOOLS)  ## train the intent classifier on bot/intents/*.txt
 	PYTHONPATH=.:tests $(BIN)/python tests/tools/train_intents.py
 
-notes: $(TOOLS)  ## train the classifiers for free notes on tests/data/notes_training/
+notes: $(TOOLS) $(SEMANTIC)  ## train the classifiers for free notes on tests/data/notes_training/
 	PYTHONPATH=.:tests $(BIN)/python tests/tools/train_notes.py
 
 refused: $(TOOLS)  ## user scenarios while Slack fails, then a simulated month of failures

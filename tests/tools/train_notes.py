@@ -1,42 +1,32 @@
 """Trains the classifiers for free notes: `make notes`.
 
 A language model wrote and labelled the examples in ``tests/data/notes_training/``.
-Training takes about a minute and is deterministic.
+Training takes about two minutes and is deterministic.
 """
 
 import gzip
-import hashlib
 import json
-import math
-import random
-from collections import Counter, defaultdict
+from collections import Counter
+
+import numpy as np
 
 from bot.domain.minutes.notes.linear_model import PRECISION, LinearModel
 from bot.domain.minutes.notes.prose import split_statements
 from bot.domain.minutes.notes.sentence_kinds import sentence_features
 from bot.domain.minutes.progress_estimates import report_features
 
+from support.meetings.notes_examples import examples_hash, rows_in
 from support.paths import ROOT
 
-EXAMPLES = ROOT / "tests" / "data" / "notes_training"
 WEIGHTS = ROOT / "bot" / "domain" / "minutes" / "notes" / "weights"
 MEMBERS = {"Anna", "Piet", "Zora"}
-EPOCHS = 10
-STEP = 0.1
-DROPOUT = 0.3
+STEPS = 600
+STEP = 0.05
+MOMENTUM = 0.9
+PENALTY = 2.5
 # A feature that is rarer or weaker than this costs memory and says little.
 FEWEST_EXAMPLES = 3
-SMALLEST_WEIGHT = 8
-
-
-def source_hash():
-    texts = (path.read_bytes() for path in sorted(EXAMPLES.glob("*.txt")))
-    return hashlib.sha256(b"".join(texts)).hexdigest()
-
-
-def rows_in(name):
-    lines = (EXAMPLES / f"{name}.txt").read_text("utf-8").splitlines()
-    return [line.split(" | ") for line in lines if not line.startswith("#")]
+SMALLEST_WEIGHT = 4
 
 
 def sentence_examples():
@@ -57,38 +47,45 @@ def report_examples(name):
 
 
 def train(examples):
-    """Return a softmax regression, trained with AdaGrad and feature dropout."""
-    rng = random.Random(1)  # noqa: S311 - must be repeatable
+    """Return the softmax regression that fits the labelled sets of features best."""
     labels = sorted({label for label, _ in examples})
     counts = Counter(name for _, features in examples for name in features)
-    weights = {
-        name: [0.0] * len(labels)
-        for name in sorted(counts)
-        if counts[name] >= FEWEST_EXAMPLES
-    }
-    model = LinearModel(source_hash(), labels, weights)
-    squares = defaultdict(float)
-    for _ in range(EPOCHS):
-        for label, features in rng.sample(examples, len(examples)):
-            kept = [f for f in features if f in weights and rng.random() > DROPOUT]
-            predicted = model.predict(kept)
-            errors = [predicted[each] - (each == label) for each in labels]
-            size = math.sumprod(errors, errors)
-            for name in kept:
-                squares[name] += size
-                step = STEP * PRECISION / math.sqrt(squares[name] + 0.1)
-                pairs = zip(weights[name], errors, strict=True)
-                weights[name] = [weight - step * error for weight, error in pairs]
-    return model._replace(weights=quantised(weights))
+    names = sorted(name for name in counts if counts[name] >= FEWEST_EXAMPLES)
+    column_of = {name: column for column, name in enumerate(names)}
+    cells = [
+        (row, column_of[name])
+        for row, (_, features) in enumerate(examples)
+        for name in sorted(features & column_of.keys())
+    ]
+    targets = np.array([[label == each for each in labels] for label, _ in examples])
+    weights = np.rint(fit(*np.array(cells).T, targets) * PRECISION).astype(int)
+    rows = zip(names, weights.tolist(), strict=True)
+    kept = {name: row for name, row in rows if max(map(abs, row)) >= SMALLEST_WEIGHT}
+    return LinearModel(examples_hash(), labels, kept)
 
 
-def quantised(weights):
-    # Without dropout, more features add up to each score.
-    rows = {
-        name: [round(weight * (1 - DROPOUT)) for weight in row]
-        for name, row in weights.items()
-    }
-    return {n: row for n, row in rows.items() if max(map(abs, row)) >= SMALLEST_WEIGHT}
+def fit(rows, columns, targets):
+    """Minimise the penalised loss with AdaGrad and momentum, on all examples at once.
+
+    The optimum is unique, so a few new examples change little about the others.
+    """
+    weights = np.zeros((columns.max() + 1, targets.shape[1]))
+    squares = np.ones_like(weights)
+    velocity = np.zeros_like(weights)
+    for _ in range(STEPS):
+        scores = sums_by(rows, weights[columns], len(targets))
+        odds = np.exp(scores - scores.max(axis=1, keepdims=True))
+        errors = odds / odds.sum(axis=1, keepdims=True) - targets
+        gradient = sums_by(columns, errors[rows], len(weights)) + PENALTY * weights
+        squares += gradient**2
+        velocity = MOMENTUM * velocity - STEP * gradient / np.sqrt(squares)
+        weights += velocity
+    return weights
+
+
+def sums_by(groups, values, count):
+    """Add up the rows of ``values`` that belong to each of ``count`` groups."""
+    return np.stack([np.bincount(groups, each, count) for each in values.T], axis=1)
 
 
 if __name__ == "__main__":
@@ -98,7 +95,7 @@ if __name__ == "__main__":
         "dates": report_examples("dates"),
     }
     for name, examples in sets.items():
-        model = train([(label, sorted(features)) for label, features in examples])
+        model = train([*examples])
         text = json.dumps(model, ensure_ascii=False, separators=(",", ":"))
         path = WEIGHTS / f"{name}.json.gz"
         path.write_bytes(gzip.compress(text.encode(), mtime=0))

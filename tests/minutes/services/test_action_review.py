@@ -234,7 +234,7 @@ def accepted(group, text):
 
 def test_uncertain_report_closes_an_action_only_once_accepted(group):
     text = (
-        "Apparently Anna has paid for the Zoom licence.\n\n"
+        "Anna has booked the Zoom licence, I think.\n\n"
         "I think we killed the registration page."
     )
     draft = group.preview(2, text).draft

@@ -4,13 +4,13 @@ import pytest
 
 from bot.domain.minutes.notes.linear_model import load_model
 
+from support.meetings.notes_examples import examples_hash
 from support.meetings.offers import offers, with_open
-from tools import train_notes
 
 
 @pytest.mark.parametrize("name", ["sentences", "reports", "dates"])
 def test_weights_are_trained_on_the_current_examples(name):
-    assert load_model(name).source == train_notes.source_hash(), "run `make notes`"
+    assert load_model(name).source == examples_hash(), "run `make notes`"
 
 
 @pytest.mark.parametrize(
@@ -81,6 +81,7 @@ def test_date_in_a_report_is_ticked_if_it_is_the_deadline(database, text, is_tic
     [
         ("We fixed the ticket price at 40 euros.", ["Decision: {}"]),
         ("We keep the ticket price at 40 euros.", ["Decision: {}"]),
+        ("So the workshop goes to Ghent.", ["? Decision: {}"]),
         ("Anna will line up two more hosts.", ["Anna: Line up two more hosts"]),
         ("Piet downloads the archive first.", ["Piet: Download the archive first"]),
         ("Anna announces the prize on LinkedIn next week.", ["? Anna: {} 19/2"]),

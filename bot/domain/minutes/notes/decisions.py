@@ -509,22 +509,21 @@ class DecisionCollector:
     def _guess(self, sentence: str, *, is_review: bool) -> None:
         is_informal = self._assembly.may_be_casual and not is_review
         likelihood = self._likelihood_of(sentence)
+        is_likely = likelihood is Likelihood.LIKELY and _stands_alone(sentence)
         is_possible = is_informal and likelihood is not Likelihood.UNLIKELY
-        is_likely = likelihood >= Likelihood.LIKELY and _stands_alone(sentence)
-        is_certain = is_likely and likelihood is Likelihood.CERTAIN
+        has_words = prose.mentions_decision(sentence) or (
+            is_possible and loose.may_decide(sentence)
+        )
+        # On unfamiliar subjects, the classifier alone is too often wrong to tick one.
+        is_confirmed = is_likely and has_words
         if is_informal and (
-            is_certain or prose.is_clear_decision(self._with_subject(sentence))
+            is_confirmed or prose.is_clear_decision(self._with_subject(sentence))
         ):
             if len(self._clear) < MAX_ITEMS:
                 text = self._with_topic(as_sentence(sentence))
                 decision = ProposedDecision(text=text, agenda_item=self._agenda_item)
                 self._clear.append(decision)
-        elif (
-            is_likely
-            or prose.mentions_decision(sentence)
-            or self._assembly.may_record(sentence)
-            or (is_possible and loose.may_decide(sentence))
-        ):
+        elif is_likely or has_words or self._assembly.may_record(sentence):
             previous = self._context[-1:] if assent.is_answer(sentence) else []
             self._offer(_joined(*previous, sentence))
 

@@ -198,10 +198,10 @@ class ProseTaskCollector:
     def _as_written(self, sentence: str) -> list[ProposedAction]:
         """Return a likely task that no rule can reword, if it names one owner."""
         owners = self._reader.people.named_in(sentence)
-        if len(owners) != 1 or self._likelihood_of(sentence) < Likelihood.LIKELY:
+        if len(owners) != 1 or self._likelihood_of(sentence) is not Likelihood.LIKELY:
             return []
         is_talk = vocabulary.mentions(_TALK_OR_NEWS, sentence)
-        if is_talk or prose.is_announcement(sentence):
+        if is_talk or is_hedged(sentence) or prose.is_announcement(sentence):
             return []
         action = ProposedAction(
             text=as_sentence(sentence),
@@ -209,7 +209,7 @@ class ProseTaskCollector:
             due=self._reader.read(sentence).due,
             is_suggestion=True,
         )
-        return [action]
+        return [action] if self._reader.is_ahead(action) or not action.due else []
 
     def _with_same_date(self, sentence: str) -> str:
         """Replace "same date" by the due date of the task before it."""
@@ -265,9 +265,10 @@ class ProseTaskCollector:
         is_task = starts_with_verb(action.text) or ends_with_owner_and_date(sentence)
         has_subject = sentence == planned and bool(action.owners)
         likelihood = self._likelihood_of(written)
-        is_certain = likelihood is Likelihood.CERTAIN and bool(action.owners)
+        is_ours = any(map(self._reader.people.are_members, action.owners))
+        is_likely = likelihood is Likelihood.LIKELY and is_ours
         # Any two of these signs will do.
-        if sum((is_dated, is_task, has_subject, is_certain)) > 1 and not is_doubtful:
+        if sum((is_dated, is_task, has_subject, is_likely)) > 1 and not is_doubtful:
             return actions, []
         if likelihood is Likelihood.UNLIKELY and not (is_dated or is_task):
             return [], []

@@ -1,7 +1,6 @@
 """Estimate how likely a sentence is to set a task or to record a decision."""
 
-from bisect import bisect
-from enum import IntEnum, auto
+from enum import Enum, auto
 
 from bot.domain.minutes.notes import prose, vocabulary
 from bot.domain.minutes.notes.linear_model import load_model
@@ -9,18 +8,17 @@ from bot.domain.minutes.notes.people import NameRecogniser
 from bot.domain.minutes.notes.vocabulary import mentions
 from bot.domain.minutes.notes.word_features import IsMember, word_features, words_of
 
-# The probabilities that separate the degrees of likelihood, by kind of sentence.
-_BOUNDS = {"task": (0.03, 0.7, 0.75), "decision": (0.02, 0.5, 0.75)}
+_UNLIKELY_BELOW = 0.03
+_LIKELY_FROM = 0.7
 _FEWEST_WORDS = 3
 
 
-class Likelihood(IntEnum):
+class Likelihood(Enum):
     """The classifier's opinion; where it is ``UNKNOWN``, the rules alone decide."""
 
-    UNLIKELY = 0
+    UNLIKELY = auto()
     UNKNOWN = auto()
     LIKELY = auto()
-    CERTAIN = auto()
 
 
 def likelihood_of(kind: str, sentence: str, people: NameRecogniser) -> Likelihood:
@@ -34,7 +32,9 @@ def likelihood_of(kind: str, sentence: str, people: NameRecogniser) -> Likelihoo
     if len(words) < _FEWEST_WORDS or known * 2 <= len(words):
         return Likelihood.UNKNOWN
     chance = model.predict(sentence_features(sentence, people.is_known))[kind]
-    return Likelihood(bisect(_BOUNDS[kind], chance))
+    if chance < _UNLIKELY_BELOW:
+        return Likelihood.UNLIKELY
+    return Likelihood.LIKELY if chance >= _LIKELY_FROM else Likelihood.UNKNOWN
 
 
 def sentence_features(sentence: str, is_member: IsMember) -> set[str]:
