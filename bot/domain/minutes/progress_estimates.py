@@ -27,13 +27,14 @@ from bot.domain.minutes.task_words import stems
 
 # The probabilities from which an outcome is suggested, and from which it is ticked.
 _BOUNDS = (0.7, 0.9)
-_BOUNDS_IF_RULES_AGREE = (0.15, 0.6)
+_BOUNDS_IF_RULES_AGREE = (0.15, 0.8)
 _CLEAR_DEADLINE = 0.8
 _OUTCOMES = {
     "done": (Progress.PROBABLY_DONE, Progress.DONE),
     "dropped": (Progress.PROBABLY_DROPPED, Progress.DROPPED),
 }
 _FALLS_SHORT = frozenset({"partial", "stage", "unfinished"})
+_GOES_ON = f"{signals.CHANGE}|{vocabulary.CARRIED_FORWARD}"
 _UNSURE = f"{vocabulary.HEDGE}|if|unless|apparently|i (?:think|suppose|believe)"
 _ABSENCE = "(?:is|am|are|be|comes?) (?:back|away)|on (?:leave|holiday)"
 _ROOT = 5
@@ -43,7 +44,7 @@ def revised(
     progress: Progress, report: str, task: str, is_member: IsMember
 ) -> Progress:
     """Return how a task stands, given the ``progress`` that the rules found."""
-    is_changed = progress is Progress.OPEN and mentions(signals.CHANGE, report)
+    is_changed = progress is Progress.OPEN and mentions(_GOES_ON, report)
     if is_changed or progress in {Progress.DONE, Progress.DROPPED}:
         return progress
     chances = load_model("reports").predict(report_features(report, task, is_member))

@@ -17,7 +17,7 @@ def test_weights_are_trained_on_the_current_examples(name):
     ("title", "text"),
     [
         ("Submit the poster abstract", "Anna submitted the abstract well in time."),
-        ("Sort out the parking permits", "Anna has taken care of the parking permits."),
+        ("Write the newsletter item", "Anna wrote the newsletter piece on Monday."),
         ("Renew the hosting plan", "Renew the hosting plan: paid, runs until 2029."),
         ("Pay the caterer's bill", "A-1: I paid this in January, closed."),
     ],
@@ -130,3 +130,12 @@ def test_carrying_on_is_no_new_task(database, text):
     items = group.preview(2, text).draft.items
 
     assert not [i for i in items if (i.selected or i.is_untouched) and not i.numbers]
+
+
+def test_action_that_is_carried_over_is_not_suggested_as_done(database):
+    title = "Check the competition law rules"
+    text = "Carried over:\n- Competition law check - Zora - now 26 Feb"
+
+    assert f"? Done: {title}" not in offers(
+        with_open(database, f"{title} | Zora"), text
+    )

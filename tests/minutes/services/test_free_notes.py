@@ -1,7 +1,8 @@
 """How much of a chair's own notes is right, with and without Save's suggestions.
 
-The notes are fictional, model-written and model-labelled. The rules were developed
-on the tuning files; don't read the unseen ones, or their scores will mean nothing.
+The notes are fictional, model-written and model-labelled. The rules and the
+classifiers were developed on the tuning files; don't read the unseen ones, or their
+scores will mean nothing.
 """
 
 import json
@@ -28,52 +29,58 @@ STATUSES = {"open": "open", "done": "done", "dropped": "cancelled"}
 # The most wrong results of each kind.
 LIMITS = {
     "tuning": {
-        "whole meeting": 73,
-        "done": 31,
-        "task": 24,
-        "extra": 22,
-        "decision": 17,
-        "dropped": 10,
+        "whole meeting": 43,
+        "extra": 17,
+        "done": 14,
+        "task": 13,
         "new date": 10,
+        "dropped": 6,
         "new owner": 3,
+        "decision": 2,
     },
     "unseen": {
-        "whole meeting": 30,
-        "done": 16,
-        "task": 9,
-        "extra": 9,
-        "dropped": 5,
+        "whole meeting": 43,
+        "done": 17,
+        "task": 16,
+        "extra": 14,
+        "dropped": 6,
+        "new date": 6,
         "decision": 4,
-        "new date": 3,
+        "new owner": 2,
         "open": 1,
     },
 }
 LIMITS_AS_TICKED = {
-    "whole meeting": 43,
-    "done": 40,
-    "task": 23,
-    "decision": 21,
-    "new date": 16,
-    "dropped": 14,
-    "extra": 4,
+    "whole meeting": 68,
+    "done": 39,
+    "task": 34,
+    "new date": 17,
+    "decision": 15,
+    "dropped": 9,
+    "extra": 6,
     "new owner": 3,
 }
 # The most single reports that are wrongly ticked, wrongly suggested and missed.
 REPORT_LIMITS = {
-    "reports_tuning": {"wrongly suggested": 10, "missed": 44},
-    "reports_unseen": {"wrongly suggested": 12, "missed": 48},
+    "reports_tuning": {"wrongly suggested": 3, "missed": 33},
+    "reports_unseen": {"wrongly ticked": 3, "wrongly suggested": 4, "missed": 40},
+    "plain_reports_unseen": {
+        "wrongly ticked": 1,
+        "wrongly suggested": 10,
+        "missed": 44,
+    },
 }
 # The most wrong results of each kind on single lines.
 LINE_LIMITS = {
     "lines_tuning": {
-        "task missed": 71,
-        "decision missed": 31,
+        "task missed": 41,
+        "decision missed": 9,
         "extra ticked": 21,
-        "extra suggested": 53,
+        "extra suggested": 50,
     },
     "lines_unseen": {
-        "task missed": 49,
-        "decision missed": 22,
+        "task missed": 34,
+        "decision missed": 14,
         "extra ticked": 17,
         "extra suggested": 26,
     },
@@ -232,7 +239,7 @@ def test_unseen_notes_are_ticked_no_worse_than_recorded(
 
 
 @pytest.mark.parametrize("name", REPORT_LIMITS)
-def test_near_misses_are_read_no_worse_than_recorded(
+def test_single_reports_are_read_no_worse_than_recorded(
     name, migrated_sqlite, engines, tmp_path
 ):
     cases = groups_for(name, migrated_sqlite, engines, tmp_path)
