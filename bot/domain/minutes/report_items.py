@@ -61,7 +61,7 @@ def is_report(item: NotesItem) -> bool:
 
 
 def is_mere_guess(item: NotesItem) -> bool:
-    """Whether only the classifier takes a sentence for a task."""
+    """Whether no rule takes a sentence for a task, so that it is only suggested."""
     return item.is_suggestion and not item.warning
 
 

@@ -139,3 +139,12 @@ def test_action_that_is_carried_over_is_not_suggested_as_done(database):
     assert f"? Done: {title}" not in offers(
         with_open(database, f"{title} | Zora"), text
     )
+
+
+@pytest.mark.parametrize("news", ["I will be away in March", "Piet will be on leave"])
+def test_news_after_a_task_is_no_second_task(database, news):
+    group = with_open(database, "Write the hiking guide | Anna")
+
+    found = offers(group, f"Action: Anna to book the room. {news}.")
+
+    assert found == ["Anna: Book the room"]

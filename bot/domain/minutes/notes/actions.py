@@ -157,6 +157,8 @@ class ActionReader:
                 actions += self._read_steps(clause, () if start else owners)
                 start = end.end()
         last = text[start:]
+        if actions and prose.is_announcement(last):
+            return [*actions, replace(self.read(last), is_suggestion=True)]
         if actions and (both := _FOR_BOTH.search(last)):
             last = last[: both.start()] + both[1] + last[both.end() :]
         # Tasks that share a verb also share a final deadline.
