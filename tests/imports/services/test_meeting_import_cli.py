@@ -22,7 +22,7 @@ NOTES = """Monthly call, 10 March 2026
 Present: Estonia, Zora Quill
 
 Decision: The fee stays.
-Latvia offered to ask the board.
+If needed, Latvia asks the board.
 
 Actions:
 - Estonia to send the slides by 20 March
