@@ -62,6 +62,8 @@ _LACKS_SUBJECT = (
 )
 # What is dropped or postponed is more often an action, which has its own report.
 _NOT_FIRM = f"{vocabulary.HEDGE}|{signals.CALLED_OFF}|{signals.CHANGE}"
+# These are as often two colleagues or a guest as the meeting.
+_BY_OTHERS = "^(?:they|s?he)"
 _PRONOUN = "it|them|they|s?he"
 _OWN_ITEM = (
     f"{vocabulary.ACTION}|{vocabulary.DECISION}|{vote_words.PROPOSAL}|will"
@@ -515,7 +517,7 @@ class DecisionCollector:
             is_possible and loose.may_decide(sentence)
         )
         # On unfamiliar subjects, the classifier alone is too often wrong to tick one.
-        is_confirmed = is_likely and has_words
+        is_confirmed = is_likely and has_words and not mentions(_BY_OTHERS, sentence)
         if is_informal and (
             is_confirmed or prose.is_clear_decision(self._with_subject(sentence))
         ):
