@@ -27,13 +27,33 @@ _INTRODUCES = re.compile(
 )
 _CLOSES = re.compile(
     rf"(?i)(?:{_POLITE}|{_CLAUSE}(?:(?:do not|don.t) hesitate|(?:any|for) questions?"
-    r"|look(?:ing)? forward|shout if|tell me|wish you"
+    r"|look(?:ing)? forward|shout if|tell me|wish you|take care(?=\W*$)"
     r"|(?:can|could) you|have a (?:good|great|lovely|nice))"
     rf"|(?:^|{_SENDER})(?:happy|glad) to"
     r"|\b(?:let (?:me|us) know|please (?:add|confirm|contact|get in|list|send)"
     r"|if you (?:need (?:any|more)\w*|have (?:any )?questions|would like(?! to))"
     r"|you can (?:correct|cut|edit|shorten)|your (?:comments|disposal|feedback)))\b"
 )
+# Unlike the phrases above, these are personal wherever in an email they stand.
+_PERSONAL = re.compile(
+    r"(?i)(?:(?:and|also|anyway|by the way|first of all|just|please|you can) )*"
+    r"(?:how (?:are (?:you|things)(?= and| doing|\W*$)|is (?:your|the) family)"
+    r"|(?:how was|enjoy) (?:your|the) (?:holiday|vacation|weekend|trip|summer|break)s?"
+    r"|(?:did you have a (?:good|nice)|are you (?:coming|back))(?=.*\?)"
+    r"|(?:I )?hope (?:you(?! can| will)|your|all is|.*(?:are|is|went|you) well\W*$)"
+    r"|(?:\w+ ){,3}(?:good|great|lovely|nice) (?:to )?(?:see|meet|talk|hear).{,9} you"
+    r"|(?:I am )?(?:sorry|apologies) (?:for|that I)|congrat\w+ on (?:the|your)"
+    r"|(?:call|ring|phone|write|contact|reach) me(?= (?:anytime|at|if|on)|\W*$)"
+    r"|give me a (?:call|ring)|(?:we )?see (?:you|us) (?:at|in|next|on|soon)|talk soon"
+    r"|(?:give )?(?:my |best )*(?:greetings|regards) to(?!.* (?:is|are) )|safe travels"
+    r"|say (?:hello|hi) to|good luck with|all the best (?:for|to)"
+    r"|(?:welcome back|long time no see)\W*$)(?!\w)"
+)
+_CLAUSE_END = re.compile(r",? (?:[\u2013-]|but|because|and(?= we| our)) |[,;] ")
+# These clauses may go with a personal remark, but are none on their own.
+_ASIDE = re.compile(r"(?i)if .*|\w*\W*|by the way.?|I (?:am|was) .*(?:away|holiday).*")
+_PRIVATE_FIGURE = re.compile(r"\+\d[\d ]+|\d(?:\d?(?:st|nd|rd|th)| days| weeks)\b")
+_QUOTES = re.compile(r"(?i)\b(?:asks|says|reads)\b|[\"“„«][^\"“”»]*$")
 # These may also be part of the story, so they only count apart from it.
 _MAY_BE_POLITE = re.compile(
     r"(?i)\b(?:(?<!phase )(?<!type )I(?=['\u2019 ])|me|the following|if needed"
@@ -106,9 +126,9 @@ def end_of_introduction(text: str) -> int:
         words = text[end:stop].strip()
         rest = text[stop:]
         paragraph = text[end:].lstrip().partition("\n")[0]
-        if not _is_polite(words, paragraph, rest, _INTRODUCES):
-            break
-        if _REFERS_BACK.match(rest) and not words.endswith(":"):
+        is_polite = _is_polite(words, paragraph, rest, _INTRODUCES)
+        is_subject = _REFERS_BACK.match(rest) and not words.endswith(":")
+        if not _is_personal(words) and (is_subject or not is_polite):
             break
         end = stop
     return end
@@ -142,12 +162,35 @@ def start_of_farewell(text: str) -> int:
     return start
 
 
+def split_remarks(text: str) -> tuple[str, list[str]]:
+    """Take sentences such as "How was your holiday?" out of an email's text."""
+    remarks: list[str] = []
+    for begin, end in reversed([*sentence_spans(text)]):
+        if not _is_personal(text[begin:end]):
+            continue
+        above = text[:begin]
+        is_quoted = _QUOTES.search(above.rpartition("\n")[2])
+        is_answered = text.startswith("? ", end - 1) and text[end + 1 :][:1].isalpha()
+        if ends_statement(above) and not (is_quoted or is_answered):
+            remarks.insert(0, text[begin:end])
+            text = above + text[end:].lstrip(" ")
+    return text.rstrip(), remarks
+
+
+def _is_personal(sentence: str) -> bool:
+    """Whether a sentence has nothing but words for the reader in person."""
+    main = [each for each in _CLAUSE_END.split(sentence) if not _ASIDE.fullmatch(each)]
+    is_personal = bool(main) and all(map(_PERSONAL.match, main))
+    return is_personal and not _has_fact(_PRIVATE_FIGURE.sub("", sentence))
+
+
 def _is_polite(
     sentence: str, paragraph: str, story: str, phrases: re.Pattern[str]
 ) -> bool:
     """Whether a sentence is a courtesy; ``paragraph`` is what is left of its own."""
     label, colon, _ = sentence.partition(":")
-    if _has_fact(sentence) or (colon and topic_of(label) not in {"", "kind"}):
+    is_labelled = colon and (topic_of(label) not in {"", "kind"} or "says" in label)
+    if _has_fact(sentence) or is_labelled:
         return False
     if phrases.search(sentence):
         return True

@@ -11,7 +11,11 @@ from bot.domain.common.text import clean_with_tabs, normalise_line
 from bot.domain.practices.extraction import courtesies, signatures
 from bot.domain.practices.extraction.outline import sections_of, unwrap
 from bot.domain.practices.extraction.sentences import is_finished
-from bot.domain.practices.extraction.titles import REPLY_PREFIX, split_title
+from bot.domain.practices.extraction.titles import (
+    REPLY_PREFIX,
+    split_title,
+    stated_name,
+)
 
 _HELLO = (
     "(?i:hi|hello|hey|dear|good (?:morning|afternoon|evening)|hallo|liebe[rs]?|bonjour)"
@@ -71,8 +75,8 @@ def split_covering_note(text: str) -> tuple[list[str], str]:
     kept = _with_story(messages)
     subject = emails.field_of(kept[0].header, emails.SUBJECT)
     body = "\n\n".join(message.text for message in kept)
-    needs_title = subject and not split_title(sections_of(body))[0]
-    title = _title_in(subject) if needs_title else ""
+    name = stated_name(kept[0].opening) or _title_in(subject)
+    title = name if name and not split_title(sections_of(body))[0] else ""
     # Sentences come first, as the author should check them and may see only the start.
     omitted = [part for each in kept for part in (each.opening, each.farewell)]
     for message in messages:
@@ -124,13 +128,14 @@ def _read(header: Sequence[str], body: str, *, is_in_thread: bool) -> _Message:
         return _Message(text=body)
     if not signature:
         text, signature = signatures.split_at_name(text)
+    text, remarks = courtesies.split_remarks(text)
     farewell = courtesies.start_of_farewell(text)
     parts = (part.strip("\n").rstrip() for part in (text[:farewell], postscript))
     return _Message(
         text="\n\n".join(filter(None, parts)),
         header=header,
         opening=opening,
-        farewell=text[farewell:],
+        farewell=" ".join([*remarks, text[farewell:]]),
         signature=signature,
     )
 

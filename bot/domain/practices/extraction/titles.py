@@ -3,8 +3,9 @@
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from itertools import takewhile
+from itertools import pairwise, takewhile
 
+from bot.domain.common.capitals import CAPITAL
 from bot.domain.common.files.documents import TextBlock
 from bot.domain.common.folding import fold
 from bot.domain.common.places import country_names
@@ -54,9 +55,22 @@ _NAMED_PROJECT = re.compile(
     r"|(?:Das|Im|Le|El|Il|Het|O) (?:[Pp]ro[jgy]e[ck]?t+o?|[Pp]rogramm?[ae]?) "
     rf"(?P<after>{_NAME}|[\"“„«][^\"“”„«»]{{3,100}}[\"”“»])"
 )
+_KIND = "(?:practice|project|program(?:me)?|initiative|scheme|service|solution|example)"
 _CALLED = re.compile(
-    r"(?:^|\. )(?:We call(?:ed)? (?:it|this)|Our (?:practice|project) is called) "
-    r"[\"'“„«]?([A-ZÀ-Þ][\w-]*+(?: [\w-]++){0,3})[\"'”“»]?\.(?!\S)"
+    rf"(?:(?i:(?P<own>\bwe (?:\w+ )?(?:call|name)e?d? (?:it|th(?:e|is) {_KIND}|this))"
+    rf"|\b(?:it|{_KIND})(?: is|.s| was|, which is|,)? (?:called|named|known as|titled)"
+    rf"|\b(?:the|its) (?:name|title)(?: of \w+ {_KIND})? is|under the name"
+    r"|has the (?:name|title)):? (?:the )?|\bour (?:project|programme|initiative) )"
+    # A name is quoted, or has capitals, or is the short rest of its sentence.
+    rf"(?P<name>[\"'“„«\u2018] ?[a-z]?{CAPITAL}[^\"“”„«»]{{2,80}}?[\"'”“»\u2019](?!\w)"
+    rf"|[a-z]?{CAPITAL}[\w@+-]*+(?: (?:[a-z]{{1,3}} )?{CAPITAL}[\w@+-]*+){{,4}}"
+    r"(?= ?[^\w ]|$| (?:and|because|for|in|since|that|to|where|which|with|\w+s)\b)"
+    rf"|(?:(?<= it | is )|(?<=this |lled )){CAPITAL}[\w-]+(?: [\w-]+){{,3}}(?=\.$))"
+)
+_OWN = re.compile(rf"(?i)\b(?:(?:we|our)\b.*|th(?:e|is) )\b{_KIND}\b")
+_OF_OTHERS = re.compile(
+    r"(?i)\b(?:rent|buy|bought|uses?|copied|inspired|joined|partner|supplier|company"
+    r"|funded|part of|based on|from an?|another|earlier|previous|similar|next)\b"
 )
 _RUN_IN_TITLE = re.compile(r"([A-ZÀ-Þ][\w-]+(?: [\w()-]{2,}){1,3})\. (?=[A-ZÀ-Þ])")
 # A plural before the last word is more often a subject: "Nurses call patients".
@@ -70,6 +84,7 @@ _MAX_WORDS = 16
 # A title may follow an address, but once the text has begun, a heading is a section's.
 _LETTERHEAD_LENGTH = 200
 _MAX_LINE_LENGTH = 300
+_NAMING_LENGTH = 2000
 
 
 def split_title(sections: Sequence[TextSection]) -> tuple[str, list[TextSection]]:
@@ -80,10 +95,22 @@ def split_title(sections: Sequence[TextSection]) -> tuple[str, list[TextSection]
             remainder = rest if _bare(line) == title else sections[index]
             return title, [*sections[:index], remainder, *sections[index + 1 :]]
     opening = next((section.body for section in sections if section.body), "")
-    if called := _CALLED.search(opening[:_MAX_LINE_LENGTH]):
-        return _title(called[1]), [*sections]
+    if name := stated_name("\n".join(section.body for section in sections)):
+        return name, [*sections]
     match = _NAMED_PROJECT.match(opening)
     return _title(match["before"] or match["after"]) if match else "", [*sections]
+
+
+def stated_name(text: str) -> str:
+    """Return the name that a sentence gives to the writer's own practice, if any."""
+    for previous, sentence in pairwise(["", *split(text[:_NAMING_LENGTH])]):
+        if called := _CALLED.search(sentence):
+            lead = sentence[: called.start("name")]
+            subject = lead if _OWN.search(lead) else f"{previous} {lead}"
+            is_own = _OWN.search(subject) and not _OF_OTHERS.search(subject)
+            if called["own"] or is_own:
+                return _title(called["name"].strip("\u2018\u2019"), is_marked=True)
+    return ""
 
 
 def is_unsure(title: str, blocks: Sequence[TextBlock]) -> bool:
