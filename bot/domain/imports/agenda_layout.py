@@ -47,6 +47,10 @@ _OTHER_NUMBER = re.compile(
     r"(?m)^(?:Item |Topic )?(\d\d?)(?: [-\u2013]|\.-|/|:) (?=[^\W\d])"
 )
 _RUN_IN_LIST = re.compile(rf"(?im)^(?:{AGENDA}): 1[.)] .* 2[.)] .*")
+# A sentence under a short item explains it, and is not the rest of its title.
+_ABOVE_SENTENCE = re.compile(
+    r"(?m)^ *\d\d?[.)]\s.{,50}\n(?=[ \t]+[A-Z][a-z]+ .*[.?!]$)"
+)
 _DURATION_AT_END = re.compile(r"\d min\w*\)$")
 _RUN_IN_POINT = re.compile(r"(?<=\S) ([a-z]\)) ?(?=[A-Z])")
 
@@ -54,6 +58,7 @@ _RUN_IN_POINT = re.compile(r"(?<=\S) ([a-z]\)) ?(?=[A-Z])")
 def agenda_lines(text: str) -> list[NotesLine]:
     """Return the lines of a normalised text, each with its number as ``label``."""
     text = _LOOSE_TITLE.sub(r"Agenda for \1\2", text)
+    text = _ABOVE_SENTENCE.sub(r"\g<0>\n", text)
     lines: list[NotesLine] = []
     for part in _START.split(_with_usual_marks(text)):
         marker = _NUMBERED.match(part)

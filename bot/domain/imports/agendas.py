@@ -36,6 +36,8 @@ _MINUTES = rf"(?<!\d )(?<!\d\) )(?:{vocabulary.TITLE})"
 _NOTES = f"{_MINUTES}|notes"
 _OUTCOME = rf"^(?:{vocabulary.ACTION}|{vocabulary.DECISION})(?= ?:)"
 _REPORTED = f"{PAST_TENSE}|{VERDICT}|reported|^notes$"
+# A remark that was typed in haste, directly under an item.
+_JOTTING = re.compile(r"(?m)^\d\d?[.)] .{,50}\n(?:\d+ )?[a-z]{2,}[ ,]")
 _KINDS = {
     AgendaKind.MINUTES_APPROVAL: (
         rf"^(?=.*\b(?:approv|adopt|accept|confirm|review|last|previous|m-\d|approb"
@@ -94,6 +96,7 @@ def classify_agenda(name: str, text: str) -> Classification | None:
     notes = parse_notes(text, held_on=ANY_DAY)
     has_outcomes = any(item.selected for item in notes.actions + notes.decisions)
     is_reported = any(mentions(_REPORTED, line.text) for line in lines)
+    is_reported |= len(_JOTTING.findall(text)) > 1
     is_announced = is_titled or all(line.is_numbered for line in lines)
     doubts = sum((has_outcomes, is_reported, bool(notes.present), not is_announced))
     kind = None if doubts else ContentKind.AGENDA

@@ -2,7 +2,9 @@
 
 import re
 from collections.abc import Sequence
+from itertools import pairwise
 
+from bot.domain.common.sentences import split
 from bot.domain.imports.agenda_layout import (
     AGENDA,
     agenda_lines,
@@ -32,6 +34,20 @@ PAST_TENSE = "was|were|agreed|approved|discussed|decided|noted|said"
 # As in "AOB - none".
 VERDICT = r"(?<=[:\u2013-] )(?:ok|done|none|nothing)(?=\W*$)"
 _REPORT = f"{PAST_TENSE}|{VERDICT}|will|has|have|done|sent"
+_ANNOUNCES = (
+    rf"{AGENDA}|invit\w+|remind\w*|we meet|(?:our next|for our) (?:call|meeting)"
+)
+_IN_MEETING = (
+    r"present|presents|show|explains?|(?:will|to) (?:report|give)|introduc\w+|tells"
+    r"|(?:^|(?:to|will|must|should) )(?:agree|approve|choose|decide|pick|vote)"
+    r"|discuss|look at|go through|overview"
+    r"|please (?:bring|come|fill|prepare|read|think)|(?:decision|input) needed"
+)
+_LOOKS_AHEAD = rf"{_IN_MEETING}|update|welcome|let.s|we (?:need|must|should)|\w+(?=\?)"
+_LOOKS_BACK = (
+    r"(?<!be )(?:agreed|approved|decided|discussed|noted|postponed|presented|reported)"
+    r"|explained|showed|said|next (?:time|meeting|call)|yesterday|missed"
+)
 _AS_AGREED = re.compile(r"(?i)\bas (?:we )?(?:agreed|decided|discussed)\b")
 
 
@@ -41,6 +57,7 @@ def is_invitation(text: str) -> bool:
     The sentences above the list may well be in the past tense.
     """
     lines = agenda_lines(_AS_AGREED.sub("", normalise_spaces(text)))
+    lines = _without_explanations(lines)
     starts = item_starts(lines)
     if len(starts) < _MIN_TOPICS or not starts[0]:
         return False
@@ -58,6 +75,29 @@ def is_invitation(text: str) -> bool:
         and not _is_headed_as_record(above)
         and not _has_outcomes(_read(message))
     )
+
+
+def _without_explanations(lines: list[NotesLine]) -> list[NotesLine]:
+    """Remove the text under the items if it prepares them, and records nothing."""
+    starts = item_starts(lines)
+    if not starts or not mentions(_ANNOUNCES, _text_of(lines[: starts[0]])):
+        return lines
+    below = range(starts[-1] + 1, len(lines))
+    ends = (at for at in below if lines[at].follows_blank and not lines[at].indent)
+    end = next(ends, len(lines))
+    texts = [_text_of(lines[at + 1 : stop]) for at, stop in pairwise([*starts, end])]
+    is_ahead = [mentions(_LOOKS_AHEAD, text) for text in texts if text]
+    if sum(is_ahead) <= len(is_ahead) / 2 or _records("\n".join(texts)):
+        return lines
+    return [*lines[: starts[0]], *(lines[at] for at in starts), *lines[end:]]
+
+
+def _records(text: str) -> bool:
+    """Whether a text has an outcome, other than that of an earlier meeting."""
+    news = [each for each in split(text) if not mentions("^last (?:time|month)", each)]
+    notes = _read("\n".join(each for each in news if not mentions(_IN_MEETING, each)))
+    has_task = any(action.selected or action.owners for action in notes.actions)
+    return has_task or _has_outcomes(notes) or mentions(_LOOKS_BACK, "\n".join(news))
 
 
 def _without_invitees(above: Sequence[NotesLine], below: str) -> Sequence[NotesLine]:

@@ -119,3 +119,50 @@ def test_agenda_with_a_verdict_on_an_item_gets_a_question(heading, remark):
     text = f"{heading}1. Welcome\n2. Fees\n3. AOB{remark}"
 
     assert classify_agenda("", text).kind is None
+
+
+def explained(*remarks, indent=""):
+    items = zip(("1. Fees", "2. Survey", "3. Fair"), remarks, strict=True)
+    return "\n".join(f"{item}\n{indent}{remark}" for item, remark in items)
+
+
+@pytest.mark.parametrize("indent", ["", "   "])
+@pytest.mark.parametrize(
+    "remark",
+    [
+        "They were raised in May, so we should look at what is left.",
+        "Last time we agreed on a range. Now we need a figure.",
+        "The table is attached.",
+    ],
+)
+def test_invitation_may_explain_its_items(remark, indent):
+    remarks = (remark, "Clara will present the results.", "Do we want a stand?")
+    text = email(topics=explained(*remarks, indent=indent))
+
+    assert classify_agenda("", text).kind is ContentKind.AGENDA
+    assert [item.title for item in read_agenda(text).items] == [
+        "Fees",
+        "Survey",
+        "Fair",
+    ]
+
+
+@pytest.mark.parametrize(
+    "remarks",
+    [
+        ("We agreed on 100 euros.", "Please read it.", "Do we want a stand?"),
+        ("Bruno will send the invoices by 1 March.", "Please read it.", "A stand?"),
+        ("We vote next time.", "Please read it.", "Do we want a stand?"),
+        ("No change.", "Few answers.", "We need a bigger stand."),
+        ("They agree to 100 euros.", "They approve it.", "We pick Riga."),
+    ],
+    ids=["decision", "task", "put off", "findings", "present tense"],
+)
+def test_notes_under_the_items_are_no_explanations(remarks):
+    assert not is_invitation(email(topics=explained(*remarks)))
+
+
+def test_agenda_with_jottings_gets_a_question():
+    topics = explained("stay the same", "40 answers, mostly hospitals", "in May")
+
+    assert classify_agenda("", f"Agenda for 9 February\n{topics}").kind is None
