@@ -85,6 +85,7 @@ def test_quoted_courtesy_at_the_end_is_kept():
         ("The name of our project is „Digi-Lotsen“.", "Digi-Lotsen"),
         ("We named it Hospital at Home because that is clear.", "Hospital at Home"),
         ("We run the scheme under the name eSestra.", "eSestra"),
+        ("It is a hotline, which we call Night Line.", "Night Line"),
         ("A company called Medisoft built the app.", ""),
         ("We copied it from a Danish project called TeleCare.", ""),
         ("We have a partner, the name is Medisoft.", ""),

@@ -57,7 +57,8 @@ _NAMED_PROJECT = re.compile(
 )
 _KIND = "(?:practice|project|program(?:me)?|initiative|scheme|service|solution|example)"
 _CALLED = re.compile(
-    rf"(?:(?i:(?P<own>\bwe (?:\w+ )?(?:call|name)e?d? (?:it|th(?:e|is) {_KIND}|this))"
+    rf"(?:(?i:(?P<own>\bwe (?:\w+ )?(?:call|name)e?d? (?:it|th(?:e|is) {_KIND}|this)"
+    r"|\bwhich we (?:call|name)e?d?)"
     rf"|\b(?:it|{_KIND})(?: is|.s| was|, which is|,)? (?:called|named|known as|titled)"
     rf"|\b(?:the|its) (?:name|title)(?: of \w+ {_KIND})? is|under the name"
     r"|has the (?:name|title)):? (?:the )?|\bour (?:project|programme|initiative) )"
