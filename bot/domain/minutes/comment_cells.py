@@ -5,20 +5,21 @@ from calendar import month_name
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 from datetime import date, timedelta
+from functools import partial
 from itertools import chain
 
 from bot.domain.minutes.drafts import NotesItem
 from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import ItemValues
 from bot.domain.minutes.notes.due_dates import read_due
-from bot.domain.minutes.notes.signals import CHANGE, EXTENSION, HANDOVER
+from bot.domain.minutes.notes.signals import ABSENCE, CHANGE, EXTENSION, HANDOVER
 from bot.domain.minutes.notes.vocabulary import PARTICIPLE, mentions
 
 # In prose, "she is on leave in May" is more usual than "she will finish in May".
 _NO_DEADLINE = re.compile(
     rf"(?<! it )(?<! them )\bin (?:{'|'.join(month_name[1:])})\b(?! \d\d?\b)"
     r"|\b(?:last|since) \w+day|\bwill be discussed\b[^,.;]*"
-    r"|\b(?:is|are) (?:ill|away|off|leaving|on (?:leave|holiday))\b(?:(?! so )[^,.;])*"
+    rf"|\b{ABSENCE}\b(?:(?! so )[^,.;])*"
 )
 _UNTIL_NEXT_MEETING = "(?:to|until|till|by|before) (?:the )?next (?:meeting|time|call)"
 _SPACED_DATE = re.compile(r"\b(\d\d?\.) (\d\d?\.)")
@@ -33,6 +34,7 @@ _AHEAD = timedelta(days=270)
 _DONE_ON = re.compile(
     rf"(?i)(?!expected|planned|promised){PARTICIPLE} [^,;.]*\b(?:on|last) \w+day\W*"
 )
+_SENTENCE_END = re.compile(r"\. (?=[A-Z]\w* \w+ \w)")
 _WORD = re.compile(r"\w[\w./-]*")
 _STARTS_DATE = re.compile(r"\d|[A-Z]|end|mid|early|next|\w+day")
 
@@ -72,7 +74,11 @@ def _possible_owners(item: NotesItem) -> list[str]:
     before, *after = re.split(rf"(?i)\b(?=(?:{takes_it})\b)", item.comment, maxsplit=1)
     if not (after or item.entry):  # prose names people for many other reasons
         return []
-    words = [*reversed(_WORD.findall(before)), *_WORD.findall("".join(after))]
+    handover, *later = _SENTENCE_END.split("".join(after))
+    # A later sentence may be about something else: "Jo will finish it. Al is in Riga".
+    related = filter(partial(mentions, f"{takes_it}|it|them|this"), later)
+    rest = " ".join([handover, *related])
+    words = [*reversed(_WORD.findall(before)), *_WORD.findall(rest)]
     if item.comment.islower():  # short words could be mistaken for country codes
         words = [word.title() if word[_SHORT_WORD:] else word for word in words]
     return [

@@ -16,6 +16,7 @@ from bot.domain.minutes.task_results import (
     HAS_SEVERAL,
     ON_THE_SITE,
     is_refused,
+    past_of,
     results_of,
     states_drop,
     states_result,
@@ -44,10 +45,11 @@ _DROPS_ACTION = f"(?:we|(?:agreed|decided) to) (?:drop|cancel) {vocabulary.THIS_
 _PARTS = "draft outline part section chapter structure plan idea"
 _DIGITS = re.compile(r"\b\d\b")
 _ALL = "all|each|every"
+_NUMBERS = f"{vocabulary.FEW}|seven|eight|nine|ten|eleven|twelve"
+_IN_DIGITS = {word: str(n) for n, word in enumerate(_NUMBERS.split("|"), start=1)}
 # Before a word in lower case, so not the day in "3 May".
 _QUANTITY = re.compile(
-    rf"(?<!all )\b(?i:\d+|{vocabulary.FEW}|seven|eight|nine|ten|twelve"
-    r"|most|several|few)"
+    rf"(?<!all )\b(?i:\d+|{_NUMBERS}|most|several|few)"
     r"(?= [a-z])(?! day| week| month| eur)"
 )
 _COUNT = rf"\d|{vocabulary.FEW}"
@@ -58,7 +60,10 @@ _FRACTION = (
 )
 _IN_PLACE = any_of(r"""in(?! on| the middle| touch| contact| charge), out, up, through,
     available, working(?! on), there(?=\W*$)""")
-_OUTCOME = any_of(rf"""{signals.PAST}, {vocabulary.DONE}, ready, live, online, ok,
+# After a name, these can only be in the past tense: the present would end in s.
+_UNCHANGED_PAST = r"(?<=\w )(?<!to |ll |we )(?<!\bi )(?:put|set|cut)(?= the | up )"
+_OUTCOME = any_of(rf"""{signals.PAST}, {_UNCHANGED_PAST},
+    {vocabulary.DONE}, ready, live, online, ok,
     (?<=: )yes(?=\W*$), {ON_THE_SITE},
     ha(?:s|ve) (?:now |them )?all, final(?![ -]\w),
     (?:is|are|been) (?:now |all |finally |already )?{_IN_PLACE}""")
@@ -67,10 +72,11 @@ _POSSIBLE_RESULT = any_of(rf"""we (?:now )?have an? \w+(?= for |:|\W*$),
     (?:was|been) in touch, up to date, exists, {HAS_SEVERAL}""")
 _UNFINISHED = any_of(rf"""{signals.CHANGE}, (?<!the ){vocabulary.OPEN}(?<!new),
     nothing \w+ (?:yet|so far),
-    rest, out of time, on hold, \d\d? ?% (?:ready|{FINISHED}),
+    rest, out of time, tak(?:es|ing) longer, on hold, \d\d? ?% (?:ready|{FINISHED}),
     (?:is|are|still|just|only) missing, missing (?:is|are),
     remain\w*, waiting, half\w*, partly, working on, no (?:time|progress), not yet,
-    will (?:\w+ ){{1,2}}(?:it|them), still (?:to|needs?),
+    will (?:\w+ ){{1,2}}(?:it|them), (?:expects?|promises?) (?:it|them),
+    still (?:to|needs?),
     (?:by|to|until|till|within|before) (?:the )?(?:end|{signals.DAY})""")
 # In a later sentence, these are more often about the result: "It is still cheap".
 _SETBACK = any_of(rf"""(?<!all )but, however, except, apart from, still, yet, lacks?,
@@ -119,6 +125,7 @@ _VERDICT = re.compile(
 _OFF_THE_LIST = re.compile(rf"(?i)[,.;]? (?:so |and )?(?:it )?{signals.OFF_THE_LIST}")
 _GOES_ON = f"{signals.CHANGE}|still|yet|{_NOT_DROPPED}"
 _SEE_LINK = re.compile(rf"(?i)(?:[,:]? see|:)? {LINK.pattern}(?<![.,;])")
+_DETERMINER = "(?:the|all|our|my|his|her|their)"
 _WORD = re.compile(r"\w+")
 
 
@@ -223,6 +230,12 @@ def is_unfinished(report: str) -> bool:
     return has_setback or is_doubtful or mentions(_UNFINISHED, report)
 
 
+def goes_on(report: str, task: str) -> bool:
+    """Whether a report postpones a task, hands it over or carries it forward."""
+    words = f"{signals.CHANGE}|{vocabulary.CARRIED_FORWARD}"
+    return mentions(words, _without_words_of(task, report))
+
+
 def only_looks_ahead(report: str) -> bool:
     """Whether a report is like "The fair will be on 3 May", with no sign of a delay."""
     is_delayed = mentions(f"{_SETBACK}|{_UNFINISHED}|not|no", report)
@@ -233,6 +246,8 @@ def _without_words_of(task: str, report: str) -> str:
     """Mask a task's own words, so that an "open letter" doesn't count as open."""
     own = set(_WORD.findall(task.lower())[1:]) - vocabulary.FILLERS
     own -= set(_STATED_RESULT.findall(report))
+    if mentions(signals.CHANGE, report):  # "moved the files" postpones nothing
+        report = re.sub(rf"\b(?:{past_of(task)})(?= {_DETERMINER} )", "did", report)
     return _WORD.sub(lambda w: "something" if w[0].lower() in own else w[0], report)
 
 
@@ -303,4 +318,5 @@ def _has_only_one(pair: tuple[str, str], sentence: str) -> bool:
 
 
 def _quantities(text: str) -> set[str]:
-    return {word.lower() for word in _QUANTITY.findall(text)}
+    words = (word.lower() for word in _QUANTITY.findall(text))
+    return {_IN_DIGITS.get(word, word) for word in words}

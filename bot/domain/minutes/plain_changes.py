@@ -24,7 +24,7 @@ from bot.domain.minutes.progress_estimates import sets_deadline
 from bot.domain.minutes.task_results import results_of
 from bot.domain.minutes.task_words import stems
 
-_MOVES = r"(?:mov|push|postpon|extend|prolong|slip|shift)\w*"
+_MOVES = r"(?:mov|push|postpon|extend|prolong|slip|shift|delay|defer)\w*"
 _ABOUT_TASK = any_of(rf"""{_MOVES}, held over, it, them, rest, (?<!no )time, give,
     gave, given""")
 _PROMISE = r"(?:will|ll) (?:\w+ (?:it|them)|be)(?: sent(?: out)?| ready| done)?"
@@ -45,7 +45,8 @@ _UNSETTLED = any_of(rf"""{HEDGE}, if, unless, whether, could(?! not), would, sho
     (?:wonder|refus|declin|reject)\w*,
     (?:not|cannot|never|\w+n.t)(?: be| been)? (?:{_MOVES}|(?:tak|hand|pass)\w+)""")
 _REQUEST = r"(?:propos|suggest)e?[sd]?|offer(?:ed|s to)|ask(?:s|ed)?|wants?"
-_GRANTED = rf"gave|given|granted|accepted|agreed|said yes|\w+{assent.AT_END}"
+_GRANTED = any_of(rf"""gave, given, granted, accepted, agreed, said yes,
+    \w+{assent.AT_END}, (?<=[,] )(?:\w+ ){{0,3}}(?:moves|slips) to""")
 _SUBJECT = re.compile(
     r"(?i)\b(?:the|our|his|her|their) (\w+(?: \w+)??) (?:is|are|was|were|has|have|will)"
     r" [^,.;]*\d"

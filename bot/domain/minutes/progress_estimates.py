@@ -4,6 +4,7 @@ from operator import itemgetter
 
 from bot.domain.minutes.completion import (
     Progress,
+    goes_on,
     only_looks_ahead,
     progress_of,
     signs_in,
@@ -34,9 +35,8 @@ _OUTCOMES = {
     "dropped": (Progress.PROBABLY_DROPPED, Progress.DROPPED),
 }
 _FALLS_SHORT = frozenset({"partial", "stage", "unfinished"})
-_GOES_ON = f"{signals.CHANGE}|{vocabulary.CARRIED_FORWARD}"
 _UNSURE = f"{vocabulary.HEDGE}|if|unless|apparently|i (?:think|suppose|believe)"
-_ABSENCE = "(?:is|am|are|be|comes?) (?:back|away)|on (?:leave|holiday)"
+_AWAY_OR_BACK = f"{signals.ABSENCE}|(?:is|am|are|be|comes?) back"
 _ROOT = 5
 
 
@@ -44,7 +44,7 @@ def revised(
     progress: Progress, report: str, task: str, is_member: IsMember
 ) -> Progress:
     """Return how a task stands, given the ``progress`` that the rules found."""
-    is_changed = progress is Progress.OPEN and mentions(_GOES_ON, report)
+    is_changed = progress is Progress.OPEN and goes_on(report, task)
     if is_changed or progress in {Progress.DONE, Progress.DROPPED}:
         return progress
     chances = load_model("reports").predict(report_features(report, task, is_member))
@@ -73,7 +73,7 @@ def _has_reservation(report: str, task: str, outcome: str) -> bool:
 
 def sets_deadline(report: str, task: str, is_member: IsMember) -> bool:
     """Whether the date in a report on unfinished work is clearly its new due date."""
-    if only_looks_ahead(report) or mentions(_ABSENCE, report):
+    if only_looks_ahead(report) or mentions(_AWAY_OR_BACK, report):
         return False
     chances = load_model("dates").predict(report_features(report, task, is_member))
     return chances["deadline"] >= _CLEAR_DEADLINE

@@ -11,6 +11,7 @@ from bot.domain.minutes.notes.vocabulary import mentions
 from bot.domain.minutes.task_words import is_subject_of, stems
 
 _FINITE_VERB = rf"(?:{signals.PAST}|is|are|was|were|ha(?:s|ve|d))"
+_STATES_FACT = rf"(?<= ){_FINITE_VERB}|^(?:did|has|have|could) ?n[o'\u2019]t"
 _STATEMENT = re.compile(
     rf"(?i)(?:^(?:\w+ ){{0,3}}| [-\u2013\u2014] ){_FINITE_VERB}\b| (?:is|was) |[.:] \w"
 )
@@ -49,7 +50,7 @@ def is_report(item: NotesItem) -> bool:
     if _LABELLED_PROMISE.match(item.text):
         return True
     if not item.is_review:
-        is_fact = item.is_done or mentions(rf"(?<= ){_FINITE_VERB}", item.text)
+        is_fact = item.is_done or mentions(_STATES_FACT, item.text)
         return is_fact and not (is_instruction or gives_work(item.text))
     if item.choices and (item.is_done or item.is_open or item.has_free_status):
         return True

@@ -141,45 +141,54 @@ def _is_meant(action: NotesItem, sentence: Sentence, *, rivals: int) -> bool:
 def _report(
     action: NotesItem, passage: Passage, key_of: Callable[[str], str]
 ) -> Report:
-    first = passage[0]
     words = " ".join(each.text for each in passage)
-    read = tuple(item for each in passage for item in each.items)
     text = words
-    if citation := first.citations.get(action.numbers):
-        after = (citation.after + words.removeprefix(first.text)).strip()
+    if citation := passage[0].citations.get(action.numbers):
+        after = (citation.after + words.removeprefix(passage[0].text)).strip()
         said = without_surnames(replace(citation, after=after).report(key_of), key_of)
         text = after if citation.has_title else words
     else:
         said = _without_speaker(without_surnames(words, key_of), action, key_of)
     is_cited = citation is not None
-    task = without_surnames(action.outcome.text, key_of)
-    by_rules = progress_of(said, task, is_listed=bool(read) or is_cited)
-    is_convincing = is_cited or evidence_for(action, passage) >= _CONVINCING
+    report = Report(
+        action=action,
+        text=text,
+        progress=Progress.UNCLEAR,
+        items=tuple(item for each in passage for item in each.items),
+        is_convincing=is_cited or evidence_for(action, passage) >= _CONVINCING,
+        is_cited=is_cited,
+        cited_as=words.removesuffix(text),
+    )
+    progress = _progress_in(report, words, said, key_of)
+    if _may_be_one_share(report, progress, passage[0]):
+        return report
+    return replace(report, progress=progress)
+
+
+def _progress_in(
+    report: Report, words: str, said: str, key_of: Callable[[str], str]
+) -> Progress:
+    """Return how an action stands; ``said`` is the ``words`` without their speaker."""
+    task = without_surnames(report.action.outcome.text, key_of)
+    by_rules = progress_of(said, task, is_listed=bool(report.items) or report.is_cited)
     progress = revised(by_rules, said, task, key_of)
     is_guess = progress in _PROBABLE.values() or only_looks_ahead(words)
     # "A-1: introduction finished" may be about a part, or about another action.
     is_named = not stems(task).isdisjoint(stems(words) | stems(said))
-    may_be_ticked = is_convincing and is_named and not action.is_copy
+    may_be_ticked = report.is_convincing and is_named and not report.action.is_copy
     if progress is not by_rules and not may_be_ticked:
         progress = _PROBABLE.get(progress, progress)
-    is_ticked = any(item.is_done and not item.is_cancelled for item in read)
+    is_ticked = any(item.is_done and not item.is_cancelled for item in report.items)
     if is_ticked and progress is Progress.OPEN and not is_unfinished(words):
         progress = Progress.PROBABLY_DONE
         is_guess = True
-    # A report on a task for all clusters may be about only one of them.
-    is_whole = is_cited and progress is Progress.DONE and not any(first.people)
-    is_shared = action.is_copy and progress not in _FOR_ALL and not is_whole
-    if is_shared or (is_guess and not is_convincing):
-        progress = Progress.UNCLEAR
-    return Report(
-        action=action,
-        text=text,
-        progress=progress,
-        items=read,
-        is_convincing=is_convincing,
-        is_cited=is_cited,
-        cited_as=words.removesuffix(text),
-    )
+    return Progress.UNCLEAR if is_guess and not report.is_convincing else progress
+
+
+def _may_be_one_share(report: Report, progress: Progress, first: Sentence) -> bool:
+    """Whether a report on a task for all clusters may be about only one of them."""
+    is_whole = report.is_cited and progress is Progress.DONE and not any(first.people)
+    return report.action.is_copy and progress not in _FOR_ALL and not is_whole
 
 
 def _without_speaker(

@@ -46,6 +46,7 @@ _NEXT_LIST = re.compile(r"\w+(?: \w+)?: ")
 _REGARDING = re.compile(r"(?:^|(?<=\. ))Re:? (\w)(?=\w*(?: \w+){0,2}: )")
 _ROW_NUMBER = re.compile(r"(?:A-)?[\d.]+")
 _NOUN = re.compile(r"(?i)\b(?:the|an?|our) (\w+)")
+_PRONOUN_AS_OBJECT = re.compile(rf"\w+ (?:\w+ ){{0,2}}{signals.PAST} (?:it|them)\b")
 _MAX_POINTS = 20
 _NO_LINE = NotesLine(text="")
 
@@ -130,7 +131,13 @@ def _details(
     is_name = children and (line.is_short or not states_progress(line.text))
     if is_name and any(overlaps(stems(line.text), stems(each)) for each in titles):
         return children
-    return []
+    is_heading = not (line.is_bullet or line.cells) and _names_any(line.text, titles)
+    return below[:1] if is_heading and below and _refers_back(below[0]) else []
+
+
+def _refers_back(line: NotesLine) -> bool:
+    """Whether a line is like "Anna has sent them", and so needs its heading."""
+    return not line.cells and bool(_PRONOUN_AS_OBJECT.match(line.text))
 
 
 def _title_in(line: NotesLine, titles: Iterable[str]) -> str:

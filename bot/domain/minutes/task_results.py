@@ -50,6 +50,7 @@ _RESULTS = {
     "book reserve secure fix schedule arrange confirm find": (
         f"{_COMPLETED}|booked|reserved|secured|confirmed|fixed|arranged|{_WE_HAVE}"
     ),
+    "order buy purchase": f"{_COMPLETED}|bought|{_RECEIVED}",
     "ask apply": f"{_COMPLETED}|granted|approved|said yes",
     "invite": f"{_COMPLETED}|confirmed|accepted",
     "look search": f"{_COMPLETED}|found|booked|{_WE_HAVE}",
@@ -60,6 +61,7 @@ _RESULTS = {
 }
 _PRODUCTS = {
     "analyse": "analysis",
+    "comment": "comments",
     "compare": "comparison",
     "evaluate": "evaluation",
     "list": "list",
@@ -119,12 +121,16 @@ _PRONOUNS = re.compile(
 )
 # One shared word may be chance, as in "Budget: the chapter is finished".
 _CLEAR_MATCH = 2
+# The last word of "Get the flyer printed" is the task's real verb.
+_CAUSATIVE = re.compile(
+    rf"(?:Get|Have) (?:\w+ ){{1,5}}((?!needed){vocabulary.PARTICIPLE})"
+)
 _TOPIC = re.compile(r" (?:for|of|about|on) (?!the (?:web)?site|the drive)(.+)")
 
 
 def results_of(task: str) -> str:
     """Return a pattern for the words that say that a task is finished."""
-    verb = last_verb(task)
+    verb = "" if _CAUSATIVE.fullmatch(task) else last_verb(task)
     others = (words for verbs, words in _RESULTS.items() if verb in set_of(verbs))
     general = f"{_COMPLETED}|{_PUBLISHED}|{_SENT}" if _is_noun(task) else _COMPLETED
     return f"{_DONE}|{past_of(task)}|{next(others, general)}"
@@ -139,7 +145,7 @@ def _is_noun(task: str) -> bool:
 def states_result(sentence: str, task: str) -> bool:
     """Whether a sentence is like "The page is live" or "Anna booked the room"."""
     names_verb = stems(last_verb(task)) <= stems(sentence)
-    if mentions(_FALLS_SHORT, sentence):
+    if mentions(_FALLS_SHORT, sentence) or _is_postponed(sentence, task):
         return False
     has_verb = names_verb or mentions(past_of(task), sentence)
     if not has_verb and _is_only_a_stage(sentence, task):
@@ -149,6 +155,12 @@ def states_result(sentence: str, task: str) -> bool:
         words += f"|{_COMPLETED}"
     found = (*_objects(words, sentence, task), *_products(sentence, task))
     return any(names_task(each, task) for each in found)
+
+
+def _is_postponed(sentence: str, task: str) -> bool:
+    """Whether it is "moved to 3 May", for a task to move something to a place."""
+    has_place = " to " in task and not mentions(f"{signals.DAY}|to {_MONTH}\\w*", task)
+    return has_place and mentions(f"moved to {signals.DAY}", sentence)
 
 
 def states_drop(sentence: str, task: str) -> bool:
@@ -209,6 +221,8 @@ def last_verb(task: str) -> str:
 
 def past_of(task: str) -> str:
     """Return a pattern for the past tense of a task's last verb."""
+    if causative := _CAUSATIVE.fullmatch(task):
+        return causative[1]
     verb = last_verb(task)
     if verb.endswith("read"):
         return re.escape(verb)

@@ -13,7 +13,17 @@ _ASKS_FOR = re.compile(r"Ask (?:the )?\w+ for ")
 _OBJECT_IN_BRACKETS = re.compile(r"^(\w+) (?:it|them|him|her)\b.* \(([^()]+)\)$")
 _PRONOUNS = frozenset({"him", "them"})
 _PLURAL_OF_Y = re.compile(r"(?<=\w{2}[^aeiou])ies\b")
-_INTRO = re.compile(r"(?i)\bintro\b")
+_SHORT_FORMS = {
+    "comms": "communications",
+    "docs": "documents",
+    "info": "information",
+    "intro": "introduction",
+    "mics": "microphones",
+    "pics": "pictures",
+    "specs": "specifications",
+    "stats": "statistics",
+}
+_SHORT_FORM = re.compile(rf"(?ai)\b(?:{'|'.join(_SHORT_FORMS)})\b")
 _CHAPTER = re.compile(r"(?<![\w.])[Cc]h(?:ap)?(?:\.? |\.|(?=\d))")
 # A paper has several of each, and tells them apart by the word before or a number.
 _PART = "chapter|section|annex"
@@ -36,7 +46,8 @@ def stems(text: str) -> set[str]:
 
 
 def _spelled_out(text: str) -> str:
-    return _CHAPTER.sub("chapter ", _INTRO.sub("introduction", text))
+    text = _SHORT_FORM.sub(lambda word: _SHORT_FORMS[word[0].lower()], text)
+    return _CHAPTER.sub("chapter ", text)
 
 
 def main_stems(task: str) -> set[str]:

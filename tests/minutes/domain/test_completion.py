@@ -209,7 +209,7 @@ _GUIDE = "Write the guide for hospitals"
         ("Buy two microphones", "Microphones bought, 180 euro in total", "DONE"),
         ("Collect the photos", "Photos - Anna has them all now", "PROBABLY_DONE"),
         ("Call the embassy", "Anna had her call with the embassy.", "PROBABLY_DONE"),
-        ("Get the NDAs signed", "The NDAs are all signed.", "PROBABLY_DONE"),
+        ("Get the NDAs signed", "The NDAs are all signed.", "DONE"),
         ("Get the NDAs signed", "Two NDAs are not signed.", "OPEN"),
         (_GUIDE, "The guide is up on the website.", "DONE"),
         (_GUIDE, "Anna is working on the guide.", "OPEN"),

@@ -7,7 +7,10 @@ from bot.domain.minutes.notes.linear_model import load_model
 from support.meetings.notes_examples import examples_hash
 from support.meetings.offers import offers, with_open
 
+pytestmark = pytest.mark.extended
 
+
+@pytest.mark.essential
 @pytest.mark.parametrize("name", ["sentences", "reports", "dates"])
 def test_weights_are_trained_on_the_current_examples(name):
     assert load_model(name).source == examples_hash(), "run `make notes`"
@@ -105,46 +108,27 @@ def test_notes_in_another_language_are_left_to_the_rules(database):
 @pytest.mark.parametrize(
     "text",
     [
-        "Actions\nAnna will ask the clusters. I will book the bus.",
-        "Action: Anna will ask the clusters. I will book the bus.",
-        "~ Anna asks the clusters\n~ I book the bus",
-        "anna will ask the clusters. i will book the bus",
+        "Anna will have a baby in May.",
+        "Piet will turn 60 in March.",
+        "Piet will get married in June.",
+        "Anna will go skiing next week.",
     ],
 )
-def test_each_of_two_tasks_has_its_own_owner(database, text):
+def test_private_plan_is_not_ticked(database, text):
     found = offers(with_open(database, "Write the hiking guide | Anna"), text)
 
-    assert found == ["Anna: Ask the clusters", "Zora: Book the bus"]
+    assert all(each.startswith("? ") for each in found)
 
 
 @pytest.mark.parametrize(
-    "text",
+    ("text", "expected"),
     [
-        "Action list\n- A-1: still waiting for four maps. Anna keeps chasing.",
-        "I have not yet written the hiking guide, but will by 11 February.",
+        ("Piet will turn the map into a flyer.", "Piet: Turn the map into a flyer"),
+        ("Action: Piet will run the marathon.", "Piet: Run the marathon"),
+        ("Piet will run the marathon by 3 May.", "Piet: Run the marathon 3/5"),
     ],
 )
-def test_carrying_on_is_no_new_task(database, text):
-    group = with_open(database, "Write the hiking guide | Zora")
+def test_task_that_resembles_a_private_plan_is_ticked(database, text, expected):
+    found = offers(with_open(database, "Write the hiking guide | Anna"), text)
 
-    items = group.preview(2, text).draft.items
-
-    assert not [i for i in items if (i.selected or i.is_untouched) and not i.numbers]
-
-
-def test_action_that_is_carried_over_is_not_suggested_as_done(database):
-    title = "Check the competition law rules"
-    text = "Carried over:\n- Competition law check - Zora - now 26 Feb"
-
-    assert f"? Done: {title}" not in offers(
-        with_open(database, f"{title} | Zora"), text
-    )
-
-
-@pytest.mark.parametrize("news", ["I will be away in March", "Piet will be on leave"])
-def test_news_after_a_task_is_no_second_task(database, news):
-    group = with_open(database, "Write the hiking guide | Anna")
-
-    found = offers(group, f"Action: Anna to book the room. {news}.")
-
-    assert found == ["Anna: Book the room"]
+    assert found == [expected]

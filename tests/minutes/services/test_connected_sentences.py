@@ -505,3 +505,58 @@ def test_picking_a_task_up_again_only_moves_its_date(database):
     )
 
     assert offers(group, text) == ["A-1 Zora: Line up guests for the podcast 30/4"]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Actions\nAnna will ask the clusters. I will book the bus.",
+        "Action: Anna will ask the clusters. I will book the bus.",
+        "~ Anna asks the clusters\n~ I book the bus",
+        "anna will ask the clusters. i will book the bus",
+    ],
+)
+def test_each_of_two_tasks_has_its_own_owner(database, text):
+    found = offers(with_open(database, "Write the hiking guide | Anna"), text)
+
+    assert found == ["Anna: Ask the clusters", "Zora: Book the bus"]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Action list\n- A-1: still waiting for four maps. Anna keeps chasing.",
+        "I have not yet written the hiking guide, but will by 11 February.",
+    ],
+)
+def test_carrying_on_is_no_new_task(database, text):
+    group = with_open(database, "Write the hiking guide | Zora")
+
+    items = group.preview(2, text).draft.items
+
+    assert not [i for i in items if (i.selected or i.is_untouched) and not i.numbers]
+
+
+def test_action_that_is_carried_over_is_not_suggested_as_done(database):
+    title = "Check the competition law rules"
+    text = "Carried over:\n- Competition law check - Zora - now 26 Feb"
+
+    assert f"? Done: {title}" not in offers(
+        with_open(database, f"{title} | Zora"), text
+    )
+
+
+@pytest.mark.parametrize("news", ["I will be away in March", "Piet will be on leave"])
+def test_news_after_a_task_is_no_second_task(database, news):
+    group = with_open(database, "Write the hiking guide | Anna")
+
+    found = offers(group, f"Action: Anna to book the room. {news}.")
+
+    assert found == ["Anna: Book the room"]
+
+
+@pytest.mark.parametrize("question", ["how", "what", "where"])
+def test_hedge_in_an_indirect_question_leaves_a_task_firm(group, question):
+    task = f"the bank {question} we could pay"
+
+    assert offers(group, f"Piet asks {task} by 3 May.") == [f"Piet: Ask {task} 3/5"]

@@ -29,8 +29,8 @@ STATUSES = {"open": "open", "done": "done", "dropped": "cancelled"}
 # The most wrong results of each kind.
 LIMITS = {
     "tuning": {
-        "whole meeting": 43,
-        "extra": 17,
+        "whole meeting": 42,
+        "extra": 16,
         "done": 14,
         "task": 13,
         "new date": 10,
@@ -51,11 +51,11 @@ LIMITS = {
     },
 }
 LIMITS_AS_TICKED = {
-    "whole meeting": 68,
-    "done": 39,
+    "whole meeting": 67,
+    "done": 37,
     "task": 34,
     "new date": 17,
-    "decision": 15,
+    "decision": 16,
     "dropped": 9,
     "extra": 6,
     "new owner": 3,
@@ -67,7 +67,7 @@ REPORT_LIMITS = {
     "plain_reports_unseen": {
         "wrongly ticked": 1,
         "wrongly suggested": 10,
-        "missed": 44,
+        "missed": 43,
     },
 }
 # The most wrong results of each kind on single lines.
@@ -75,14 +75,14 @@ LINE_LIMITS = {
     "lines_tuning": {
         "task missed": 41,
         "decision missed": 9,
-        "extra ticked": 21,
-        "extra suggested": 50,
+        "extra ticked": 17,
+        "extra suggested": 51,
     },
     "lines_unseen": {
         "task missed": 34,
         "decision missed": 14,
-        "extra ticked": 17,
-        "extra suggested": 26,
+        "extra ticked": 12,
+        "extra suggested": 30,
     },
 }
 

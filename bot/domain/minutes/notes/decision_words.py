@@ -25,7 +25,8 @@ _BY_US = any_of(rf"""{_US} (?:\S+ ){{0,3}}{_OF_SOMETHING},
     group (?:approves|decides|agrees|accepts), {_ALL} agrees? (?:that|to)""")
 
 # "Looked at both and chose the library", and "Outcome: no fee".
-_WITHOUT_SUBJECT = any_of(rf"""^agreed, ^(?:going|went) (?:with|for), ^green light,
+_WITHOUT_SUBJECT = any_of(rf"""^agreed, ^was (?:agreed|decided),
+    ^(?:going|went) (?:with|for), ^green light,
     ^(?:\w+ed [^.]+ and )?{_CHOSEN}(?= the | an? | against| for | on | to ),
     landed [io]n, settled(?! up), approved that, also agreed, (?<=[,] )agreed(?=\W*$),
     (?:consensus|final|outcome|verdict|^conclusion)(?=:), ^vote:? \d+ (?:to \d+ )?for,
@@ -48,6 +49,7 @@ _PASSIVE = any_of(rf"""{_OWN_APPROVAL}, (?:is|was) chosen, it was concluded,
     {vocabulary.ELECTED_OFFICE}, (?:is|are) fixed, fixed(?=:| at), set at""")
 
 _UNOPPOSED = any_of(rf"""{assent.UNOPPOSED} to,
+    ^{_ALL} (?:is |are |was |were )?(?:ok|fine|happy) to(?! see| hear| be| have),
     ^(?!\w+ (?:presented|showed) ).*(?:[,] {assent.UNOPPOSED}|\b{_ALL}
     (?:\w+ )?(?:ok|fine|happy) with (?:that|this|it))""")
 

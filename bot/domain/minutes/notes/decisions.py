@@ -468,6 +468,11 @@ class DecisionCollector:
             self._state(as_sentence(self._subject() or self._formalities), _IN_PROSE)
             self._untick_last(has_failed=True)
 
+    @property
+    def _is_near_heading(self) -> bool:
+        """Further down, the subject may have changed without a recognisable heading."""
+        return self._paragraphs <= _HEADING_AND_PARAGRAPH
+
     def _subject(self) -> str:
         """Return the open motion, or else the agenda item and its last sentences."""
         context = " ".join(self._context)
@@ -475,6 +480,8 @@ class DecisionCollector:
             context = f"{context} {self._formalities}"
         if self._motion or self._agenda_item.rstrip("…") in context:
             return self._motion or context
+        if context and not (self._is_near_heading or self._assembly.is_formal):
+            return context
         return f"{self._agenda_item}: {context}".removesuffix(": ")
 
     def _in_context(self, text: str) -> str:
@@ -546,9 +553,7 @@ class DecisionCollector:
             return decision
         # "It" is more often in the sentence before than in the heading.
         is_explained = mentions(_PRONOUN, decision) and not self._is_new_paragraph
-        # Further down, the subject may have changed without a recognisable heading.
-        is_near_heading = self._paragraphs <= _HEADING_AND_PARAGRAPH
-        if self._agenda_item and is_near_heading and not is_explained:
+        if self._agenda_item and self._is_near_heading and not is_explained:
             return f"{self._agenda_item}: {decision}"
         return _joined(*self._context[-1:], decision)
 

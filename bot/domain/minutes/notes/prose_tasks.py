@@ -71,7 +71,12 @@ _DECLINES = (
     r"^(?:but )?\w+ (?:said no|declined|refused|can.?t|cannot|has no time)(?=\W*$)"
 )
 # In the present tense, these say what happened in the meeting, or are private news.
-_TALK_OR_NEWS = "presents|shows|explains|reports|new job"
+_TALK_OR_NEWS = "presents|shows|explains|reports|(?:new|changes) jobs?"
+# Without a topic, a deadline or a second clause, this may be anyone's private plan.
+_BARE_PLAN = re.compile(
+    rf"(?:I|{CAPITALISED})(?: will|['\u2019]ll| (?:is|am) going to) "
+    r"(?!.*\b(?:by|before) (?:\d|the end|\w+day))[^,;:()]+"
+)
 _CONDITION = f"^(?:if|unless|in case|{vocabulary.HEDGE})"
 
 
@@ -123,6 +128,9 @@ class ProseTaskCollector:
             )
             task = with_next_deadline(sentence, after, self._reader)
             task = _without_topic_before_all(self._with_same_date(task))
+            if self._may_be_news(task):
+                self._guessed += self._unless_unlikely(task, line, topic)
+                continue
             is_statement = _is_statement(sentence)
             if is_statement and self.add_assigned(
                 task, line, topic, is_review=is_review
@@ -194,6 +202,26 @@ class ProseTaskCollector:
         if not self._is_casual:
             return Likelihood.UNKNOWN
         return likelihood_of("task", sentence, self._reader.people)
+
+    def _may_be_news(self, sentence: str) -> bool:
+        """Whether a sentence is more like "Jo will move to Riga" than like a task."""
+        if not _BARE_PLAN.fullmatch(sentence):
+            return False
+        return self._likelihood_of(sentence) in {
+            Likelihood.DOUBTFUL,
+            Likelihood.UNLIKELY,
+        }
+
+    def _unless_unlikely(
+        self, sentence: str, line: NotesLine, topic: str
+    ) -> list[ProposedAction]:
+        """Return what may be news as a suggested task, unless it clearly is news."""
+        is_news = self._likelihood_of(sentence) is Likelihood.UNLIKELY
+        if is_news or line.is_struck or not self._states_commitment(sentence):
+            return []
+        tasks = read_tasks(self._reader.people.with_author(sentence), self._reader)
+        room = max(0, MAX_GUESSES - len(self._guessed))
+        return [_as_guess(each, (), topic) for each in tasks[:room]]
 
     def _as_written(self, sentence: str) -> list[ProposedAction]:
         """Return a likely task that no rule can reword, if it names one owner."""

@@ -13,7 +13,10 @@ from bot.domain.minutes.notes.vocabulary import REFERS_BACK, mentions
 
 _WILL = re.compile(r"(?:(?:[Ss]he|[Hh]e) w|[Ww])ill (?:also )?([a-z][^?]+)")
 _LABEL = re.compile(r"([^:]{1,40}?)(?::| [-\u2013\u2014]) ")
-_NEXT_TASK = re.compile(r"(?<=\. )(?:He|She|(?:Next|Now|Then),? s?he)(?= will )")
+_NEXT_TASK = re.compile(
+    r"(?<=\. )(?:(?:He|She|(?:Next|Now|Then),? s?he) will"
+    r"|Will(?= [a-z][^?.]*(?:\.|$))) "
+)
 _AFTER_RESULT = re.compile(r"[,;] (?:and )?(?:s?he )?(?=will (?!be )[a-z]+ )")
 _OTHER_NAME = re.compile(rf"[a-z,] {CAPITAL}[a-z]")
 _ORGANISATION = re.compile(rf"\b[Tt]he(?: {CAPITALISED}){{2,}}")
@@ -45,16 +48,17 @@ def with_speakers(
 def _without_pronoun(text: str, people: NameRecogniser) -> str:
     """Name the owner in "Anna: it is ready. She will test it", if no one else is."""
     label = _LABEL.match(text)
-    if label and (speaker := _members_in(label[1], people)):
-        report, *task = split_after_result(text)
-        text = f"{report}. {speaker} {task[0]}" if task else text
-    pronoun = _NEXT_TASK.search(text) if label else None
-    if not (label and pronoun):
+    speaker = _members_in(label[1], people) if label else ""
+    if not (label and speaker):
+        return text
+    report, *task = split_after_result(text)
+    text = f"{report}. {speaker} {task[0]}" if task else text
+    pronoun = _NEXT_TASK.search(text)
+    if pronoun is None:
         return text
     if _OTHER_NAME.search(_ORGANISATION.sub("", text[label.end() : pronoun.start()])):
         return text
-    speaker = _members_in(label[1], people) or pronoun[0]
-    return text[: pronoun.start()] + speaker + text[pronoun.end() :]
+    return f"{text[: pronoun.start()]}{speaker} will {text[pronoun.end() :]}"
 
 
 def split_after_result(sentence: str) -> list[str]:

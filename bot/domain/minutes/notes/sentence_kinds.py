@@ -9,6 +9,7 @@ from bot.domain.minutes.notes.vocabulary import mentions
 from bot.domain.minutes.notes.word_features import IsMember, word_features, words_of
 
 _UNLIKELY_BELOW = 0.03
+_DOUBTFUL_BELOW = 0.3
 _LIKELY_FROM = 0.7
 _FEWEST_WORDS = 3
 
@@ -17,6 +18,7 @@ class Likelihood(Enum):
     """The classifier's opinion; where it is ``UNKNOWN``, the rules alone decide."""
 
     UNLIKELY = auto()
+    DOUBTFUL = auto()
     UNKNOWN = auto()
     LIKELY = auto()
 
@@ -34,6 +36,8 @@ def likelihood_of(kind: str, sentence: str, people: NameRecogniser) -> Likelihoo
     chance = model.predict(sentence_features(sentence, people.is_known))[kind]
     if chance < _UNLIKELY_BELOW:
         return Likelihood.UNLIKELY
+    if chance < _DOUBTFUL_BELOW:
+        return Likelihood.DOUBTFUL
     return Likelihood.LIKELY if chance >= _LIKELY_FROM else Likelihood.UNKNOWN
 
 

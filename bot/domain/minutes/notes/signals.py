@@ -44,7 +44,8 @@ CALLED_OFF = any_of(rf"""{vocabulary.CANCELLED}, scrapp?(?:ed)?, shelved, called
     we (?:will not|won.t|do not|don.t) (?:do|buy),
     not (?:\w+ ){{0,2}}pursu\w+,
     we (?:\w+ ){{0,3}}(?:drop|cancel|stop|strike|skip|abandon|forget),
-    (?:drop|cancel) (?:(?:it|this)(?=\W*$|[,])|{vocabulary.THIS_ACTION}),
+    (?:drop|cancel|(?<!not )(?:dropp|cancell?|scrapp)ing)
+    (?:(?:it|this)(?=\W*$|[,])|{vocabulary.THIS_ACTION}),
     we let (?:\w+ )?(?:go|fall), falls? away, (?:give|gave|given|giving) (?:\w+ )?up,
     no (?:need|point|sense), (?:not|\w+n.t) (?:\w+ ){{1,4}}any ?(?:more|further),
     not \w+ed further, will not be done, (?:need not|needn.t) bother,
@@ -68,11 +69,11 @@ TAKEOVER = any_of(rf"""(?:tak\w+|took|hand\w*) (?:\w+[ -]){{0,3}}?over, reassign
     will (?:\w+ ){{2,6}}instead of (?!an? |the )\w+,
     overtakes?, off (?:my|his|her) hands, do them instead,
     instead of (?:me|him|her), continues? with (?:it|this), pick\w* (?:it|this) up,
-    (?:do|finish|complete|handle|take|see)(?:e?s)?
+    (?<!not )(?<!n.t )(?:do|finish|complete|handle|take|see)(?:e?s)?
     (?:it|this|that)(?! is| was| as| off the),
     taking (?:it|this), mov\w+ (?:it |this )?from,
     (?:pass\w*|gives?|goes|hands?) (?:it |this |from {_NAME} )(?:on |over )?to,
-    (?:passes|(?:^|(?<=[-\d.:] )|(?<=so it ))goes|handed) to""")
+    (?:passes|(?<=it )pass|(?:^|(?<=[-\d.:] )|(?<=so it ))goes|handed) to""")
 # Only a takeover rules out a decision or a new task: a new owner may be either.
 HANDOVER = f"(?:{TAKEOVER}|{NEW_OWNER})"
 _AMOUNT = rf"an?|{vocabulary.FEW}|\d"
@@ -87,6 +88,7 @@ CHANGE = any_of(rf"""{HANDOVER}, postpon\w+, delayed, pushed, slipped, extended,
     more time, try(?:ing)? again,
     we (?:move|push|shift|extend) (?:it|this|that|them),
     (?:proposed|suggested|agreed|decided) (?:to move|moving)(?=.* to \d)""")
+ABSENCE = "(?:(?:is|am|are|be) (?:ill|away|off|leaving)|on (?:leave|holiday))"
 _RESULT = f"{vocabulary.DONE}|(?!{CHANGE}){PAST}"
 _MONTH = rf"{vocabulary.MONTH_START}\w*"
 DAY = rf"(?:\d\d?(?:th|[./] ?\d+|(?:\.| of)? {_MONTH})|\d{{4}}-\d\d-\d\d)"
