@@ -76,7 +76,7 @@ LINE_LIMITS = {
         "task missed": 41,
         "decision missed": 9,
         "extra ticked": 17,
-        "extra suggested": 51,
+        "extra suggested": 52,
     },
     "lines_unseen": {
         "task missed": 34,

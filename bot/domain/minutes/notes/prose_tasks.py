@@ -74,7 +74,7 @@ _DECLINES = (
 _TALK_OR_NEWS = "presents|shows|explains|reports|(?:new|changes) jobs?"
 # Without a topic, a deadline or a second clause, this may be anyone's private plan.
 _BARE_PLAN = re.compile(
-    rf"(?:I|{CAPITALISED})(?: will|['\u2019]ll| (?:is|am) going to) "
+    rf"(I|{CAPITALISED})(?: will|['\u2019]ll| (?:is|am) going to) "
     r"(?!.*\b(?:by|before) (?:\d|the end|\w+day))[^,;:()]+"
 )
 _CONDITION = f"^(?:if|unless|in case|{vocabulary.HEDGE})"
@@ -205,12 +205,11 @@ class ProseTaskCollector:
 
     def _may_be_news(self, sentence: str) -> bool:
         """Whether a sentence is more like "Jo will move to Riga" than like a task."""
-        if not _BARE_PLAN.fullmatch(sentence):
+        plan = _BARE_PLAN.fullmatch(sentence)
+        if not (plan and (plan[1] == "I" or self._reader.people.are_members(plan[1]))):
             return False
-        return self._likelihood_of(sentence) in {
-            Likelihood.DOUBTFUL,
-            Likelihood.UNLIKELY,
-        }
+        likelihood = self._likelihood_of(sentence)
+        return likelihood in {Likelihood.DOUBTFUL, Likelihood.UNLIKELY}
 
     def _unless_unlikely(
         self, sentence: str, line: NotesLine, topic: str
