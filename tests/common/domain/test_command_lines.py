@@ -181,6 +181,7 @@ def test_request_for_a_ballot_is_no_request_for_a_meeting(typed, is_meeting):
     assert any(line.startswith("/meeting schedule") for line in offered) == is_meeting
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(("typed", "expected"), cases("means"))
 def test_sentence_is_understood(typed, expected):
     assert not typed.startswith("/") or read(typed).subcommand is None

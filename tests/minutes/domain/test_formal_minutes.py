@@ -9,6 +9,8 @@ import pytest
 from bot.documents.reader import read_text
 from bot.domain.minutes.notes import parse_notes
 
+pytestmark = pytest.mark.extended
+
 HEAD = "Minutes, 12 January 2027\nPresent: Anna Example, Piet van Proef\n\n"
 FORMAL = (
     "Minutes of Sampleton Town Council\n"

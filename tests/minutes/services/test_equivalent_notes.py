@@ -8,6 +8,8 @@ from sqlalchemy import text as sql
 from support.meetings.offers import offers, with_open
 from support.meetings.saved_notes import NAMES
 
+pytestmark = pytest.mark.extended
+
 FULL_NAMES = {name.split()[0]: name for name in NAMES.values()}
 FIRST_NAME = re.compile("|".join(FULL_NAMES))
 REPORTS = {

@@ -14,6 +14,8 @@ from bot.intents.recognition import recognise
 
 from support.meetings.factories_meetings import make_meeting
 
+pytestmark = pytest.mark.extended
+
 CATALOGUE = Catalogue(
     INTENTS, {name: {"", "new", *HELP.subcommands(name)} for name in HELP.commands}
 )
@@ -160,6 +162,7 @@ PIECES = (
 )
 
 
+@pytest.mark.essential
 @given(st.lists(st.sampled_from(PIECES), max_size=12).map("".join))
 def test_splitting_loses_no_text(text):
     parts = split_requests(text, CATALOGUE, CONTEXT)

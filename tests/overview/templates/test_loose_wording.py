@@ -15,6 +15,8 @@ from bot.intents.recognition import recognise
 from support.meetings.factories_meetings import make_meeting
 from support.meetings.meeting_group import make_item
 
+pytestmark = pytest.mark.extended
+
 CATALOGUE = Catalogue(
     INTENTS, {name: {"", "new", *HELP.subcommands(name)} for name in HELP.commands}
 )

@@ -21,6 +21,8 @@ from templates.imports.passages import checklist
 
 from tools.fuzz_targets import pdf_with
 
+pytestmark = pytest.mark.extended
+
 BODY = "A nurse is on call by video for the care homes of the county."
 
 
