@@ -79,6 +79,7 @@ _PARAGRAPH = re.compile(r"\s*+.{1,300}(?<=[.!?:])\n")
 _OWN_CLAUSE = re.compile(r", (?=we |our )(?!we(?: woul|.)d like)")
 _REFERS_BACK = re.compile(r"\s*(?:It|They|Its|Their) ")
 _MAX_NOTE_LENGTH = 400
+_MAX_QUOTE_LENGTH = 1000
 _DAY = re.compile(r"\b\d\d?(?:\.|st|nd|rd|th)? [A-Z]")
 _FROM_US = "(?:(?:from|for) us|from our side|for the (?:white )?paper)"
 _OUR_PRACTICE = (
@@ -168,12 +169,13 @@ def split_remarks(text: str) -> tuple[str, list[str]]:
     for begin, end in reversed([*sentence_spans(text)]):
         if not _is_personal(text[begin:end]):
             continue
-        above = text[:begin]
+        # Searching a whole paragraph for each remark would take quadratic time.
+        above = text[:begin][-_MAX_QUOTE_LENGTH:]
         is_quoted = _QUOTES.search(above.rpartition("\n")[2])
         is_answered = text.startswith("? ", end - 1) and text[end + 1 :][:1].isalpha()
         if ends_statement(above) and not (is_quoted or is_answered):
             remarks.insert(0, text[begin:end])
-            text = above + text[end:].lstrip(" ")
+            text = text[:begin] + text[end:].lstrip(" ")
     return text.rstrip(), remarks
 
 
