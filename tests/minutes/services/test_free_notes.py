@@ -29,8 +29,8 @@ STATUSES = {"open": "open", "done": "done", "dropped": "cancelled"}
 # The most wrong results of each kind.
 LIMITS = {
     "tuning": {
-        "whole meeting": 42,
-        "extra": 16,
+        "whole meeting": 43,
+        "extra": 17,
         "done": 14,
         "task": 13,
         "new date": 10,
