@@ -61,8 +61,8 @@ _FRACTION = (
 _IN_PLACE = any_of(r"""in(?! on| the middle| touch| contact| charge), out, up, through,
     available, working(?! on), there(?=\W*$)""")
 # After a name, these can only be in the past tense: the present would end in s.
-_UNCHANGED_PAST = r"(?<=\w )(?<!to |ll |we )(?<!\bi )(?:put|set|cut)(?= the | up )"
-_OUTCOME = any_of(rf"""{signals.PAST}, {_UNCHANGED_PAST},
+_PAST_LIKE_PRESENT = r"(?<=\w )(?<!to |ll |we )(?<!\bi )(?:put|set|cut)(?= the | up )"
+_OUTCOME = any_of(rf"""{signals.PAST}, {_PAST_LIKE_PRESENT},
     {vocabulary.DONE}, ready, live, online, ok,
     (?<=: )yes(?=\W*$), {ON_THE_SITE},
     ha(?:s|ve) (?:now |them )?all, final(?![ -]\w),
@@ -230,7 +230,7 @@ def is_unfinished(report: str) -> bool:
     return has_setback or is_doubtful or mentions(_UNFINISHED, report)
 
 
-def goes_on(report: str, task: str) -> bool:
+def changes_plan(report: str, task: str) -> bool:
     """Whether a report postpones a task, hands it over or carries it forward."""
     words = f"{signals.CHANGE}|{vocabulary.CARRIED_FORWARD}"
     return mentions(words, _without_words_of(task, report))

@@ -4,7 +4,7 @@ from operator import itemgetter
 
 from bot.domain.minutes.completion import (
     Progress,
-    goes_on,
+    changes_plan,
     only_looks_ahead,
     progress_of,
     signs_in,
@@ -44,7 +44,7 @@ def revised(
     progress: Progress, report: str, task: str, is_member: IsMember
 ) -> Progress:
     """Return how a task stands, given the ``progress`` that the rules found."""
-    is_changed = progress is Progress.OPEN and goes_on(report, task)
+    is_changed = progress is Progress.OPEN and changes_plan(report, task)
     if is_changed or progress in {Progress.DONE, Progress.DROPPED}:
         return progress
     chances = load_model("reports").predict(report_features(report, task, is_member))

@@ -128,8 +128,10 @@ class ProseTaskCollector:
             )
             task = with_next_deadline(sentence, after, self._reader)
             task = _without_topic_before_all(self._with_same_date(task))
-            if self._may_be_news(task):
-                self._guessed += self._unless_unlikely(task, line, topic)
+            likelihood = self._likelihood_of_plan(task)
+            if likelihood is Likelihood.DOUBTFUL:
+                self._suggest(task, line, topic)
+            if likelihood in {Likelihood.DOUBTFUL, Likelihood.UNLIKELY}:
                 continue
             is_statement = _is_statement(sentence)
             if is_statement and self.add_assigned(
@@ -203,24 +205,20 @@ class ProseTaskCollector:
             return Likelihood.UNKNOWN
         return likelihood_of("task", sentence, self._reader.people)
 
-    def _may_be_news(self, sentence: str) -> bool:
-        """Whether a sentence is more like "Jo will move to Riga" than like a task."""
+    def _likelihood_of_plan(self, sentence: str) -> Likelihood:
+        """Return how likely a member's bare "Jo will move to Riga" is to be a task."""
         plan = _BARE_PLAN.fullmatch(sentence)
-        if not (plan and (plan[1] == "I" or self._reader.people.are_members(plan[1]))):
-            return False
-        likelihood = self._likelihood_of(sentence)
-        return likelihood in {Likelihood.DOUBTFUL, Likelihood.UNLIKELY}
+        if plan and (plan[1] == "I" or self._reader.people.are_members(plan[1])):
+            return self._likelihood_of(sentence)
+        return Likelihood.UNKNOWN
 
-    def _unless_unlikely(
-        self, sentence: str, line: NotesLine, topic: str
-    ) -> list[ProposedAction]:
-        """Return what may be news as a suggested task, unless it clearly is news."""
-        is_news = self._likelihood_of(sentence) is Likelihood.UNLIKELY
-        if is_news or line.is_struck or not self._states_commitment(sentence):
-            return []
+    def _suggest(self, sentence: str, line: NotesLine, topic: str) -> None:
+        """Add a sentence's tasks unticked."""
+        if line.is_struck or not self._states_commitment(sentence):
+            return
         tasks = read_tasks(self._reader.people.with_author(sentence), self._reader)
         room = max(0, MAX_GUESSES - len(self._guessed))
-        return [_as_guess(each, (), topic) for each in tasks[:room]]
+        self._guessed += [_as_guess(each, (), topic) for each in tasks[:room]]
 
     def _as_written(self, sentence: str) -> list[ProposedAction]:
         """Return a likely task that no rule can reword, if it names one owner."""
