@@ -79,6 +79,7 @@ _END_OF_STATEMENT = re.compile(rf"(?i){CLOSING_REQUEST}|[.?!](?: |$)")
 # German capitalises the "Cluster" before a name.
 _START_OF_NAME = re.compile(rf"(?<=[a-z] )(?!Cluster )(?:{CAPITAL}[\w-]* )+$")
 _REST_OF_NAME = re.compile(rf"(?: {CAPITAL}[\w-]*)*")
+_FORMER_OWNER = re.compile(r",? (?:(?:and )?not|instead of|rather than) .*")
 _QUOTED = re.compile(r'["“„«] ?([^"“”«»]+?) ?["”“»]')
 _PREPOSITION = re.compile(r"^(?:about|sobre|sur|über|de(?:i|l|gli|ll[aeo])|su[il]) ")
 # Search ignores only English articles, and would look for these.
@@ -113,6 +114,8 @@ def find_free_text(intent: Intent, line: str) -> str:
         return _whole_topic(line, text)
     if intent.name == "/meeting cancel":
         return _REQUEST_TO_CANCEL.sub("", text)
+    if intent.name == "/action assign":
+        return _FORMER_OWNER.sub("", text)
     return text
 
 
