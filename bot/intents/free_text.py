@@ -80,6 +80,8 @@ _END_OF_STATEMENT = re.compile(rf"(?i){CLOSING_REQUEST}|[.?!](?: |$)")
 _START_OF_NAME = re.compile(rf"(?<=[a-z] )(?!Cluster )(?:{CAPITAL}[\w-]* )+$")
 _REST_OF_NAME = re.compile(rf"(?: {CAPITAL}[\w-]*)*")
 _FORMER_OWNER = re.compile(r",? (?:(?:and )?not|instead of|rather than) .*")
+# What the tagger may take along with an intent's text.
+_SURPLUS = {"/meeting cancel": _REQUEST_TO_CANCEL, "/action assign": _FORMER_OWNER}
 _QUOTED = re.compile(r'["“„«] ?([^"“”«»]+?) ?["”“»]')
 _PREPOSITION = re.compile(r"^(?:about|sobre|sur|über|de(?:i|l|gli|ll[aeo])|su[il]) ")
 # Search ignores only English articles, and would look for these.
@@ -112,11 +114,8 @@ def find_free_text(intent: Intent, line: str) -> str:
     text = _with_closing_bracket(line, _extend_text(intent, line, text))
     if intent.name == "/meeting agenda …":
         return _whole_topic(line, text)
-    if intent.name == "/meeting cancel":
-        return _REQUEST_TO_CANCEL.sub("", text)
-    if intent.name == "/action assign":
-        return _FORMER_OWNER.sub("", text)
-    return text
+    surplus = _SURPLUS.get(intent.name)
+    return surplus.sub("", text) if surplus else text
 
 
 def _stated_text(intent: Intent, line: str) -> str | None:
