@@ -82,7 +82,7 @@ def test_task_whose_object_is_named_before_it(group, text, expected):
         ),
         (
             "Anna rang the ministry. They like it. She will send our results.",
-            ["? Anna: Send our results"],
+            ["Anna: Send our results"],
         ),
         (
             "Piet showed a banner. It looks good. He orders it by 1 March.",

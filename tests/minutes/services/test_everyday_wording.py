@@ -357,7 +357,7 @@ def test_decision_about_it_gets_the_sentence_before(group):
 
 def test_he_or_she_suggests_the_only_member_named_before(group):
     cases = {
-        "Anna presented the budget. She will order the lunch.": 1,
+        "Anna met a nurse. She will order the lunch.": 1,
         "Anna met Dr Brandt. She will order the lunch.": 0,
         "Marta presented the budget. She will order the lunch.": 0,
     }

@@ -71,7 +71,8 @@ def test_other_report_after_a_name_closes_nothing(group):
 
 
 def test_organisation_in_a_report_leaves_the_next_task_with_the_speaker(group):
-    group.save(2, f"{DROPPED} He will book the webinar by 20 April.")
+    report = "Piet: the Lift Makers Guild never answered."
+    group.save(2, f"{report} He will book the webinar by 20 April.")
 
     assert owner_of(group.actions()[4]) == "Piet Sousa"
 

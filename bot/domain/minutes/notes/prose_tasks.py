@@ -37,6 +37,7 @@ from bot.domain.minutes.notes.people import (
     is_usual_topic,
     starts_with_verb,
 )
+from bot.domain.minutes.notes.pronouns import names_someone
 from bot.domain.minutes.notes.reported_tasks import reported_task
 from bot.domain.minutes.notes.sentence_kinds import Likelihood, likelihood_of
 from bot.domain.minutes.notes.task_sentences import task_sentences
@@ -60,7 +61,6 @@ _NEEDS_ANTECEDENT = re.compile(r"They |(?:He|She) \w+s (?:it|them)\b")
 _ASIDE = re.compile(r"(?:It|They|This|That)\b(?:(?! (?:the|an?|our|their) )[^A-Z])+")
 # A short sentence of four or more words that sets no task itself.
 _CONTEXT = re.compile(r"(?!.* will )(?=(?:\S+ ){3})[^():;]{1,80}")
-_MONTH_OR_PLACE = re.compile(r"(?:(?<=\d )|(?<= in ))[A-Z]\w+")
 _SAME_DATE = re.compile(r",? (?:by |with )?(?:the )?same (?:date|deadline)(?=\W*$)")
 _ARROW = re.compile(r"\w+ (?:[-=]>|→) ")
 _FOR_ALL = re.compile(
@@ -349,8 +349,8 @@ def _antecedent(sentence: str, before: str, people: NameRecogniser) -> tuple[str
     if not (subject and people.are_members(subject[0])):
         return ()
     owners = people.names(subject[0])
-    rest = _MONTH_OR_PLACE.sub("", before[subject.end() :])
-    names_others = any(map(str.isupper, rest))
+    rest = before[subject.end() :].lstrip(": ")
+    names_others = names_someone(rest)
     if owners[1:]:
         names_others |= vocabulary.mentions(_OTHER_PARTY, rest)
     is_meant = vocabulary.mentions("^they" if owners[1:] else "^s?he", sentence)

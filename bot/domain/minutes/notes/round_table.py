@@ -4,22 +4,29 @@ import re
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
-from bot.domain.common.capitals import CAPITAL, CAPITALISED
+from bot.domain.common.capitals import NAME
 from bot.domain.group.owners import means_everyone
 from bot.domain.minutes.notes import signals
 from bot.domain.minutes.notes.lines import NotesLine
 from bot.domain.minutes.notes.people import NameRecogniser
+from bot.domain.minutes.notes.pronouns import mentions_someone, names_someone
 from bot.domain.minutes.notes.vocabulary import REFERS_BACK, mentions
 
-_WILL = re.compile(r"(?:(?:[Ss]he|[Hh]e) w|[Ww])ill (?:also )?([a-z][^?]+)")
+_WILL = re.compile(r"[Ww]ill (?:also )?([a-z][^?]+)")
 _LABEL = re.compile(r"([^:]{1,40}?)(?::| [-\u2013\u2014]) ")
+_SUBJECT = re.compile(rf"({NAME}) (?!and )(?=[a-z])")
+_PRONOUN_WILL = (
+    r"(?:(?:Next|Now|Then),? )?(?i:s?he)(?: also)?"
+    r"(?: will|['\u2019]ll| is going to| (?:offered|promised|volunteered) to)(?: also)?"
+)
 _NEXT_TASK = re.compile(
-    r"(?<=\. )(?:(?:He|She|(?:Next|Now|Then),? s?he) will"
-    r"|Will(?= [a-z][^?.]*(?:\.|$))) "
+    rf"(?:^|(?<=\. ))(?:{_PRONOUN_WILL}|Will(?= [a-z][^?.]*(?:\.|$))) "
+)
+# Unlike "He will try again" or "He will keep at it", which go on with the same work.
+_NEW_TASK = re.compile(
+    rf"(?<=\. ){_PRONOUN_WILL} (?!continue )(?=\w+ (?!(?:\w+ )?{REFERS_BACK}\b))"
 )
 _AFTER_RESULT = re.compile(r"[,;] (?:and )?(?:s?he )?(?=will (?!be )[a-z]+ )")
-_OTHER_NAME = re.compile(rf"[a-z,] {CAPITAL}[a-z]")
-_ORGANISATION = re.compile(rf"\b[Tt]he(?: {CAPITALISED}){{2,}}")
 
 
 def with_speakers(
@@ -30,6 +37,8 @@ def with_speakers(
     is_first = False
     # In Word, every paragraph is set apart, so a blank line ends nothing.
     is_spaced = False
+    # Who "she" means, until someone else is mentioned.
+    antecedent = ""
     for line in lines:
         is_heading = line.is_title or (line.is_short and not line.is_bullet)
         if is_first:
@@ -38,27 +47,39 @@ def with_speakers(
         named = _members_in(line.text.removesuffix(":"), people)
         if named or is_apart or is_heading:
             speaker = named
+            antecedent = named
         is_first = bool(named)
         if speaker and (task := _WILL.fullmatch(line.text)):
             yield replace(line, text=f"{speaker} will {task[1]}")
         else:
-            yield replace(line, text=_without_pronoun(line.text, people))
+            yield replace(line, text=_without_pronoun(line.text, antecedent, people))
+        if antecedent and not named and mentions_someone(line.text):
+            antecedent = ""
 
 
-def _without_pronoun(text: str, people: NameRecogniser) -> str:
+def _without_pronoun(text: str, antecedent: str, people: NameRecogniser) -> str:
     """Name the owner in "Anna: it is ready. She will test it", if no one else is."""
     label = _LABEL.match(text)
-    speaker = _members_in(label[1], people) if label else ""
-    if not (label and speaker):
+    if label and (speaker := _members_in(label[1], people)):
+        report, *task = split_after_result(text)
+        text = f"{report}. {speaker} {task[0]}" if task else text
+        return _with_owner(text, speaker, label.end(), _NEXT_TASK)
+    subject = _SUBJECT.match(text, label.end() if label else 0)
+    if subject and (member := _members_in(subject[1], people)):
+        return _with_owner(text, member, subject.end(), _NEW_TASK)
+    return _with_owner(text, antecedent, 0, _NEXT_TASK) if antecedent else text
+
+
+def _with_owner(text: str, owner: str, start: int, opening: re.Pattern[str]) -> str:
+    """Give the next task after ``start`` an owner, unless it may be someone else's."""
+    task = opening.search(text, start)
+    if task is None:
         return text
-    report, *task = split_after_result(text)
-    text = f"{report}. {speaker} {task[0]}" if task else text
-    pronoun = _NEXT_TASK.search(text)
-    if pronoun is None:
+    # "Found a speaker. Will invite her" keeps its subject, but "She will" may not.
+    has_other = names_someone if task[0] == "Will " else mentions_someone
+    if has_other(text[start : task.start()]):
         return text
-    if _OTHER_NAME.search(_ORGANISATION.sub("", text[label.end() : pronoun.start()])):
-        return text
-    return f"{text[: pronoun.start()]}{speaker} will {text[pronoun.end() :]}"
+    return f"{text[: task.start()]}{owner} will {text[task.end() :]}"
 
 
 def split_after_result(sentence: str) -> list[str]:
