@@ -41,6 +41,9 @@ def test_task_is_ticked_for_the_only_person_mentioned(group, text):
         "Anna showed a map. Piet liked it. He will send a short biography.",
         "Anna's guest liked the tour. She will send a short biography.",
         "Anna\nMet Dr Meyer.\nShe will send a short biography.",
+        "Anna\nPiet liked the talk. She will send a short biography.",
+        "Piet thanked her. She will send a short biography.",
+        "Piet gave her the form. She will send a short biography.",
     ],
 )
 def test_task_is_only_suggested_if_it_may_be_someone_elses(group, text):

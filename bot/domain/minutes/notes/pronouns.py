@@ -15,6 +15,8 @@ _ROLE = any_of(rf"""{vocabulary.OFFICE}(?<!s), someone, somebody, person, (?:wo)
     researcher, professor, doctor, nurse, patient, founder, designer, lawyer,
     accountant, journalist, minister, commissioner, mep, dpo,
     (?:an?|his|her|our) contact(?! list)""")
+# Unlike the possessive in "her slides".
+_HIM_OR_HER = r"him|her(?=[.,]| (?:the|an?|to|for|about) )"
 _PLACE_OR_THING = re.compile(
     rf"\b(?:(?i:the|an?|our|in|at|on)(?: {CAPITALISED})+"
     rf"|{'|'.join([*month_name[1:], *day_name])})\b"
@@ -34,8 +36,8 @@ def names_someone(text: str) -> bool:
 
 
 def mentions_someone(text: str) -> bool:
-    """Whether a text has a name, or a noun such as "speaker"."""
-    return names_someone(text) or mentions(_ROLE, text)
+    """Whether a text has a name, a noun such as "speaker", or "him" or "her"."""
+    return names_someone(text) or mentions(f"{_ROLE}|{_HIM_OR_HER}", text)
 
 
 def _may_be_name(word: str) -> bool:

@@ -65,7 +65,8 @@ def _without_pronoun(text: str, antecedent: str, people: NameRecogniser) -> str:
         text = f"{report}. {speaker} {task[0]}" if task else text
         return _with_owner(text, speaker, label.end(), _NEXT_TASK)
     subject = _SUBJECT.match(text, label.end() if label else 0)
-    if subject and (member := _members_in(subject[1], people)):
+    member = _members_in(subject[1], people) if subject else ""
+    if subject and member and antecedent in {"", member}:
         return _with_owner(text, member, subject.end(), _NEW_TASK)
     return _with_owner(text, antecedent, 0, _NEXT_TASK) if antecedent else text
 
