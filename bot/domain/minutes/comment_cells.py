@@ -11,6 +11,7 @@ from itertools import chain
 from bot.domain.minutes.drafts import NotesItem
 from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import ItemValues
+from bot.domain.minutes.named_handovers import named_taker
 from bot.domain.minutes.notes.due_dates import read_due
 from bot.domain.minutes.notes.signals import ABSENCE, CHANGE, EXTENSION, HANDOVER
 from bot.domain.minutes.notes.vocabulary import PARTICIPLE, mentions
@@ -50,7 +51,7 @@ def with_hints(
     known = set(item.outcome.owners)
     known |= {history.cluster_of.get(key, "") for key in known}
     # Beside an action for all clusters, a name says who has finished.
-    keys = [*map(key_of, () if item.is_copy else _possible_owners(item))]
+    keys = [*map(key_of, () if item.is_copy else _possible_owners(item, key_of))]
     givers = {key_of(a or b) for a, b in _GIVER.findall(item.comment)} - {""}
     # Someone who doesn't have the action can only be handing over other work.
     is_own = all(known & {key, history.cluster_of.get(key)} - {""} for key in givers)
@@ -67,18 +68,19 @@ def with_hints(
     return replace(item, hinted=hinted)
 
 
-def _possible_owners(item: NotesItem) -> list[str]:
+def _possible_owners(item: NotesItem, key_of: Callable[[str], str]) -> list[str]:
     """Return a comment's capitalised words, those before "takes over" first."""
     verb = re.escape(item.outcome.text.partition(" ")[0])
     takes_it = rf"{HANDOVER}|(?:will {verb}|{verb}s) (?:it|them)"
     before, *after = re.split(rf"(?i)\b(?=(?:{takes_it})\b)", item.comment, maxsplit=1)
-    if not (after or item.entry):  # prose names people for many other reasons
+    taker = named_taker(item.comment, item, key_of)
+    if not (after or taker or item.entry):  # prose names people for many other reasons
         return []
     handover, *later = _SENTENCE_END.split("".join(after))
     # A later sentence may be about something else: "Jo will finish it. Al is in Riga".
     related = filter(partial(mentions, f"{takes_it}|it|them|this"), later)
     rest = " ".join([handover, *related])
-    words = [*reversed(_WORD.findall(before)), *_WORD.findall(rest)]
+    words = [*taker.split(), *reversed(_WORD.findall(before)), *_WORD.findall(rest)]
     if item.comment.islower():  # short words could be mistaken for country codes
         words = [word.title() if word[_SHORT_WORD:] else word for word in words]
     return [

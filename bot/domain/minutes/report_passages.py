@@ -11,6 +11,7 @@ from bot.domain.common.capitals import CAPITAL, CAPITALISED, NAME_OR_INITIAL
 from bot.domain.minutes.citations import Citation, cites_number, find_citation
 from bot.domain.minutes.completion import is_unfinished, states_progress
 from bot.domain.minutes.drafts import NotesItem
+from bot.domain.minutes.named_handovers import named_taker
 from bot.domain.minutes.notes import signals
 from bot.domain.minutes.notes.prose import (
     NEXT_DATE,
@@ -103,11 +104,26 @@ def read_passages(
     lines = report_lines(text, [action.outcome.text for action in actions], key_of)
     numbers = {number for action in actions for number in action.numbers}
     cite = partial(_with_citations, actions=actions, reads_numbers=reads_numbers)
-    sentences = (
-        [cite(_unless_linked(each, numbers)) for each in _with_promises(line, actions)]
+    read = (
+        [_with_handover(each, actions, key_of) for each in line]
         for line in _read_lines(lines, items, key_of)
     )
+    sentences = (
+        [cite(_unless_linked(each, numbers)) for each in _with_promises(line, actions)]
+        for line in read
+    )
     return [passage for line in sentences for passage in _passages(line)]
+
+
+def _with_handover(
+    sentence: Sentence, actions: Sequence[NotesItem], key_of: Callable[[str], str]
+) -> Sentence:
+    """Take "Piet does the flyer" for a report on Anna's action for the flyer."""
+    if any(named_taker(sentence.text, each, key_of) for each in actions):
+        return replace(
+            sentence, is_other_business=False, is_change=True, has_status=True
+        )
+    return sentence
 
 
 def _with_promises(

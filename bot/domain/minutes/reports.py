@@ -15,6 +15,7 @@ from bot.domain.minutes.completion import (
     progress_of,
 )
 from bot.domain.minutes.drafts import NotesItem
+from bot.domain.minutes.named_handovers import named_taker
 from bot.domain.minutes.notes import signals
 from bot.domain.minutes.notes.people import starts_with_verb
 from bot.domain.minutes.notes.prose import plain_lines, split_statements
@@ -171,6 +172,8 @@ def _progress_in(
     """Return how an action stands; ``said`` is the ``words`` without their speaker."""
     task = without_surnames(report.action.outcome.text, key_of)
     by_rules = progress_of(said, task, is_listed=bool(report.items) or report.is_cited)
+    if by_rules is not Progress.DONE and named_taker(words, report.action, key_of):
+        return Progress.OPEN
     progress = revised(by_rules, said, task, key_of)
     is_guess = progress in _PROBABLE.values() or only_looks_ahead(words)
     # "A-1: introduction finished" may be about a part, or about another action.

@@ -13,9 +13,11 @@ _ASKS_FOR = re.compile(r"Ask (?:the )?\w+ for ")
 _OBJECT_IN_BRACKETS = re.compile(r"^(\w+) (?:it|them|him|her)\b.* \(([^()]+)\)$")
 _PRONOUNS = frozenset({"him", "them"})
 _PLURAL_OF_Y = re.compile(r"(?<=\w{2}[^aeiou])ies\b")
-_SHORT_FORMS = {
+# These words don't have the stem of the one that they stand for.
+_VARIANTS = {
     "comms": "communications",
     "docs": "documents",
+    "does": "do",
     "info": "information",
     "intro": "introduction",
     "mics": "microphones",
@@ -23,7 +25,7 @@ _SHORT_FORMS = {
     "specs": "specifications",
     "stats": "statistics",
 }
-_SHORT_FORM = re.compile(rf"(?ai)\b(?:{'|'.join(_SHORT_FORMS)})\b")
+_VARIANT = re.compile(rf"(?ai)\b(?:{'|'.join(_VARIANTS)})\b")
 _CHAPTER = re.compile(r"(?<![\w.])[Cc]h(?:ap)?(?:\.? |\.|(?=\d))")
 # A paper has several of each, and tells them apart by the word before or a number.
 _PART = "chapter|section|annex"
@@ -46,7 +48,7 @@ def stems(text: str) -> set[str]:
 
 
 def _spelled_out(text: str) -> str:
-    text = _SHORT_FORM.sub(lambda word: _SHORT_FORMS[word[0].lower()], text)
+    text = _VARIANT.sub(lambda word: _VARIANTS[word[0].lower()], text)
     return _CHAPTER.sub("chapter ", text)
 
 
