@@ -16,6 +16,7 @@ from bot.domain.minutes.task_results import (
     HAS_SEVERAL,
     ON_THE_SITE,
     is_refused,
+    last_verb,
     past_of,
     results_of,
     states_drop,
@@ -26,6 +27,7 @@ from bot.domain.minutes.task_words import (
     last_step,
     main_stems,
     named_pairs,
+    names_one_of_two,
     stems,
 )
 
@@ -39,7 +41,7 @@ _NOT_DROPPED = r"(?:not|never|\w+n.t)(?: \w+)? (?:drop|scrap|cancel|abandon|shel
 _QUALIFIES_DROP = any_of(rf"""{vocabulary.RESERVATION}, {vocabulary.HEDGE},
     {signals.CHANGE}, unless, until, otherwise, whether, [cw]ould, should, may,
     will(?! not go| not be pursued), ahead (?:in|on|as|this|before), for now,
-    this (?:month|time), {_NOT_DROPPED}""")
+    this (?:month|time), from \S+ agenda, {_NOT_DROPPED}""")
 _DROPS_ACTION = f"(?:we|(?:agreed|decided) to) (?:drop|cancel) {vocabulary.THIS_ACTION}"
 # Words for only a part or a stage of some work.
 _PARTS = "draft outline part section chapter structure plan idea"
@@ -55,6 +57,7 @@ _QUANTITY = re.compile(
 _COUNT = rf"\d|{vocabulary.FEW}"
 _FRACTION = (
     rf"so far|\d+(?= ?%)|({_COUNT}) (?:out )?of (?:the )?(?!\1)(?:{_COUNT})"
+    rf"|(?:\d\d? ?per ?cent|thirds|quarters) (?:ready|{FINISHED})"
     rf"|(?:{_COUNT}) (?:is |are )?(?:still )?missing"
     "|waiting for (?:another|an? (?:second|third|fourth)|the last|one more)"
 )
@@ -64,7 +67,7 @@ _IN_PLACE = any_of(r"""in(?! on| the middle| touch| contact| charge), out, up, t
 _PAST_LIKE_PRESENT = r"(?<=\w )(?<!to |ll |we )(?<!\bi )(?:put|set|cut)(?= the | up )"
 _OUTCOME = any_of(rf"""{signals.PAST}, {_PAST_LIKE_PRESENT},
     {vocabulary.DONE}, ready, live, online, ok,
-    (?<=: )yes(?=\W*$), {ON_THE_SITE},
+    (?<=: )yes(?=\W*$), (?:(?<=: )|(?<=- )|all )(?:in|out|up)(?=[.,]|$), {ON_THE_SITE},
     ha(?:s|ve) (?:now |them )?all, final(?![ -]\w),
     (?:is|are|been) (?:now |all |finally |already )?{_IN_PLACE}""")
 # These finish some kinds of task, and say nothing about any other.
@@ -125,6 +128,7 @@ _VERDICT = re.compile(
 _OFF_THE_LIST = re.compile(rf"(?i)[,.;]? (?:so |and )?(?:it )?{signals.OFF_THE_LIST}")
 _GOES_ON = f"{signals.CHANGE}|still|yet|{_NOT_DROPPED}"
 _SEE_LINK = re.compile(rf"(?i)(?:[,:]? see|:)? {LINK.pattern}(?<![.,;])")
+_CANCEL = re.compile(r"(?i)\bcancel(?:l?(ed|ing))?\b")
 _DETERMINER = "(?:the|all|our|my|his|her|their)"
 _WORD = re.compile(r"\w+")
 
@@ -165,6 +169,9 @@ def subject_of(report: str) -> str:
 
 def progress_of(report: str, task: str, *, is_listed: bool) -> Progress:
     """Return how a task stands; ``is_listed`` if the report is in a list of actions."""
+    if last_verb(task) == "cancel":  # or its own verb would give the task up
+        report = _CANCEL.sub(r"end\1", report)
+        task = _CANCEL.sub(r"end\1", task)
     report = _without_content(_SEE_LINK.sub("", report), task)
     if mentions(r"^\w*read", task) and report.startswith(task):
         report = report.partition(" ")[2]  # or the title itself would say "read"
@@ -308,6 +315,7 @@ def _is_partial(sentence: str, task: str) -> bool:
     named = parts.intersection(_DIGITS.findall(sentence))
     lacks_part = bool(named) and named != parts
     lacks_part |= any(_has_only_one(pair, sentence) for pair in named_pairs(task))
+    lacks_part |= names_one_of_two(sentence, task)
     return differs or lacks_part or mentions(_FRACTION, sentence)
 
 

@@ -8,12 +8,13 @@ from bot.domain.minutes.drafts import NotesItem
 from bot.domain.minutes.notes.vocabulary import mentions
 from bot.domain.minutes.report_items import verb_of
 from bot.domain.minutes.report_passages import Passage, Sentence
-from bot.domain.minutes.task_results import FINISHED
+from bot.domain.minutes.task_results import FINISHED, states_result
 from bot.domain.minutes.task_words import (
     main_stems,
     names_other_part,
     names_task,
     overlaps,
+    spelled_out,
     stems,
 )
 
@@ -85,7 +86,7 @@ def evidence_for(action: NotesItem, passage: Passage) -> int:
     shared = first.words & stems(action.outcome.text)
     # "The translation" names a task to translate, but "Anna sent" names nothing.
     nouns = (_AS_NOUN.format(stem=stem) for stem in verb & shared)
-    has_noun = any(mentions(noun, first.text) for noun in nouns)
+    has_noun = any(mentions(noun, spelled_out(first.text)) for noun in nouns)
     if not (shared - verb or has_noun) or _has_other_topic(passage, action):
         return 0
     if names_other_part(first.text, action.outcome.text):
@@ -99,8 +100,10 @@ def evidence_for(action: NotesItem, passage: Passage) -> int:
 
 def _is_its_subject(sentence: Sentence, action: NotesItem) -> bool:
     """Whether a sentence is like "Flyer: OK" or "The flyer will be late"."""
+    task = action.outcome.text
     subject = _SUBJECT_OF_STATE.match(sentence.text)
-    return subject is not None and names_task(subject[1], action.outcome.text)
+    is_subject = subject is not None and names_task(subject[1], task)
+    return is_subject or states_result(sentence.text, task)
 
 
 def _is_listed(item: NotesItem) -> bool:

@@ -51,8 +51,8 @@ _RESULTS = {
         f"{_COMPLETED}|booked|reserved|secured|confirmed|fixed|arranged|{_WE_HAVE}"
     ),
     "order buy purchase": f"{_COMPLETED}|bought|{_RECEIVED}",
-    "ask apply": f"{_COMPLETED}|granted|approved|said yes",
-    "invite": f"{_COMPLETED}|confirmed|accepted",
+    "ask apply": f"{_COMPLETED}|granted|approved|said yes|submitted",
+    "invite": f"{_COMPLETED}|confirmed|accepted|{_SENT}",
     "look search": f"{_COMPLETED}|found|booked|{_WE_HAVE}",
     "hold run host organise organize": f"{_COMPLETED}|held|ran|(?:took|taken) place",
     "talk speak meet contact call approach": (
@@ -243,9 +243,17 @@ def _objects(words: str, sentence: str, task: str) -> Iterator[str]:
     clauses = _BREAK.split(_DAY.sub("", sentence))
     for at, clause in enumerate(clauses):
         for verb in verbs.finditer(clause):
+            if _is_part_of_name(verb, task):
+                continue
             for phrase in _phrases_around(verb, clauses[:at], task):
                 if _head(phrase) and not _has_other_topic(phrase, task):
                     yield _head(phrase)
+
+
+def _is_part_of_name(word: re.Match[str], task: str) -> bool:
+    """Whether a word is the "live" of "live stream", which the task has too."""
+    following = word.string[word.end() :].split()[:1]
+    return bool(following) and f" {word[0]} {following[0]}".lower() in task.lower()
 
 
 def _phrases_around(

@@ -15,12 +15,19 @@ _PRONOUNS = frozenset({"him", "them"})
 _PLURAL_OF_Y = re.compile(r"(?<=\w{2}[^aeiou])ies\b")
 # These words don't have the stem of the one that they stand for.
 _VARIANTS = {
+    "application": "applying",
+    "applications": "applying",
+    "bios": "biographies",
     "comms": "communications",
     "docs": "documents",
     "does": "do",
     "info": "information",
     "intro": "introduction",
+    "invitation": "inviting",
+    "invitations": "inviting",
     "mics": "microphones",
+    "payment": "paying",
+    "payments": "paying",
     "pics": "pictures",
     "specs": "specifications",
     "stats": "statistics",
@@ -43,11 +50,12 @@ _NO_NAME = (
 def stems(text: str) -> set[str]:
     """Return the stems by which a report is compared with a task."""
     # Otherwise "cost" and "costs" differ, as a final t counts as a German ending.
-    words = keywords(_PLURAL_OF_Y.sub("y", _spelled_out(text)))
+    words = keywords(_PLURAL_OF_Y.sub("y", spelled_out(text)))
     return {word.removesuffix("t") for word in words - _PRONOUNS}
 
 
-def _spelled_out(text: str) -> str:
+def spelled_out(text: str) -> str:
+    """Replace words such as "docs" and "payment" by those that they stand for."""
     text = _VARIANT.sub(lambda word: _VARIANTS[word[0].lower()], text)
     return _CHAPTER.sub("chapter ", text)
 
@@ -93,7 +101,7 @@ def names_other_part(sentence: str, task: str) -> bool:
 def _named_parts(text: str) -> dict[str, set[str]]:
     """Return the stems that say which chapter, for example, a text means."""
     parts = defaultdict[str, set[str]](set)
-    for before, kind, head, topic, number in _NAMED_PART.findall(_spelled_out(text)):
+    for before, kind, head, topic, number in _NAMED_PART.findall(spelled_out(text)):
         name = (before or topic).lower()
         if number or not (name in FILLERS or mentions(_NO_NAME, name)):
             parts[(kind or head).lower()] |= stems(name or number)
@@ -103,6 +111,15 @@ def _named_parts(text: str) -> dict[str, set[str]]:
 def named_pairs(task: str) -> list[tuple[str, str]]:
     """Return the two names in each phrase such as "into Dutch and German"."""
     return _PAIR.findall(task)
+
+
+def names_one_of_two(sentence: str, task: str) -> bool:
+    """Whether a sentence has "the flights", and a task "the flights and the hotel"."""
+    objects = PREPOSITION.split(last_step(task))[0].partition(" ")[2]
+    first, _, second = objects.partition(" and ")
+    named = [not stems(each).isdisjoint(stems(sentence)) for each in (first, second)]
+    has_only_one = bool(second) and any(named) and not all(named)
+    return has_only_one and not mentions("both", sentence)
 
 
 def overlaps(first: set[str], second: set[str]) -> bool:

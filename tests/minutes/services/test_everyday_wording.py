@@ -6,6 +6,7 @@ from bot.services.actions import commands as actions
 from bot.services.minutes.notes import answers
 
 from support.meetings.monthly_minutes import after_first_minutes, shown
+from support.meetings.offers import offers, with_open
 
 pytestmark = pytest.mark.extended
 
@@ -717,3 +718,27 @@ def test_attendance_without_a_colon(group, text):
 
 def test_task_to_present_something_names_no_attendees(group):
     assert not draft_of(group, "present slides, budget and plan").strangers
+
+
+@pytest.mark.parametrize(
+    ("text", "is_ticked"),
+    [
+        ("The workshop will be on 9 March (to be confirmed).", False),
+        ("The workshop date is fixed for 9 March, tbc.", False),
+        ("We decided to hold the workshop in Riga, date to be confirmed.", True),
+    ],
+)
+def test_plan_that_is_to_be_confirmed_is_ticked_only_if_called_a_decision(
+    database, text, is_ticked
+):
+    (offer,) = offers(with_open(database, "Write the foreword | Zora"), text)
+
+    assert offer.startswith("Decision: " if is_ticked else "? Decision: ")
+
+
+def test_dropping_what_is_no_action_is_suggested_as_a_decision(database):
+    group = with_open(database, "Write the foreword | Zora")
+
+    found = offers(group, "The fee is dropped for this year.")
+
+    assert found == ["? Decision: The fee is dropped for this year"]

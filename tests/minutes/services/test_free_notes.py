@@ -29,9 +29,9 @@ STATUSES = {"open": "open", "done": "done", "dropped": "cancelled"}
 # The most wrong results of each kind.
 LIMITS = {
     "tuning": {
-        "whole meeting": 43,
+        "whole meeting": 42,
         "extra": 17,
-        "done": 14,
+        "done": 13,
         "task": 13,
         "new date": 10,
         "dropped": 6,
@@ -39,8 +39,8 @@ LIMITS = {
         "decision": 2,
     },
     "unseen": {
-        "whole meeting": 43,
-        "done": 17,
+        "whole meeting": 42,
+        "done": 16,
         "task": 16,
         "extra": 14,
         "dropped": 6,
@@ -51,30 +51,30 @@ LIMITS = {
     },
 }
 LIMITS_AS_TICKED = {
-    "whole meeting": 67,
+    "whole meeting": 66,
     "done": 37,
     "task": 34,
     "new date": 17,
     "decision": 16,
-    "dropped": 9,
+    "dropped": 8,
     "extra": 6,
     "new owner": 3,
 }
 # The most single reports that are wrongly ticked, wrongly suggested and missed.
 REPORT_LIMITS = {
-    "reports_tuning": {"wrongly suggested": 3, "missed": 33},
-    "reports_unseen": {"wrongly ticked": 3, "wrongly suggested": 4, "missed": 40},
+    "reports_tuning": {"wrongly suggested": 3, "missed": 32},
+    "reports_unseen": {"wrongly ticked": 3, "wrongly suggested": 4, "missed": 39},
     "plain_reports_unseen": {
         "wrongly ticked": 1,
         "wrongly suggested": 10,
-        "missed": 43,
+        "missed": 41,
     },
 }
 # The most wrong results of each kind on single lines.
 LINE_LIMITS = {
     "lines_tuning": {
         "task missed": 41,
-        "decision missed": 9,
+        "decision missed": 8,
         "extra ticked": 17,
         "extra suggested": 52,
     },

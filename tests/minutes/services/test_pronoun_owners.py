@@ -72,3 +72,10 @@ def test_place_does_not_hide_who_is_meant(group):
     (offer,) = offers(group, text)
 
     assert offer.startswith("? Piet: Order it")
+
+
+@pytest.mark.parametrize("verb", ["invite", "call", "contact", "ask"])
+def test_task_with_two_pronouns_is_suggested_with_its_subject(group, verb):
+    (offer,) = offers(group, f"Piet knows two lawyers. He'll {verb} them.")
+
+    assert offer == f"? Piet: {verb.title()} them (Piet knows two lawyers)"

@@ -60,10 +60,11 @@ _LACKS_SUBJECT = (
     r"|^(?:we|it was) (?:agreed|decided) (?:that we(?: will)?|(?:not )?to)"
     r" (?:\w+ (?:it|them)|do (?:so|this|that)(?=\.?$))"
 )
-# What is dropped or postponed is more often an action, which has its own report.
-_NOT_FIRM = f"{vocabulary.HEDGE}|{signals.CALLED_OFF}|{signals.CHANGE}"
+# What is postponed is more often an action, which has its own report.
+_NOT_FIRM = f"{vocabulary.HEDGE}|{signals.CHANGE}"
 # These are as often two colleagues or a guest as the meeting.
 _BY_OTHERS = "^(?:they|s?he)"
+_ONLY_SUGGESTED = f"{_BY_OTHERS}|{signals.CALLED_OFF}|tbc|to be confirmed"
 _PRONOUN = "it|them|they|s?he"
 _OWN_ITEM = (
     f"{vocabulary.ACTION}|{vocabulary.DECISION}|{vote_words.PROPOSAL}|will"
@@ -524,7 +525,8 @@ class DecisionCollector:
             is_possible and loose.may_decide(sentence)
         )
         # On unfamiliar subjects, the classifier alone is too often wrong to tick one.
-        is_confirmed = is_likely and has_words and not mentions(_BY_OTHERS, sentence)
+        is_confirmed = is_likely and has_words
+        is_confirmed &= not mentions(_ONLY_SUGGESTED, sentence)
         if is_informal and (
             is_confirmed or prose.is_clear_decision(self._with_subject(sentence))
         ):

@@ -70,9 +70,10 @@ _NO_UNDERTAKING = (
     r"|keep (?:at|\w+ing))"
 )
 _IS_STATEMENT = f"is|are|was|were|ha(?:s|ve|d)|{signals.PAST}"
-_STEP = any_of("""analy[sz]e, book, check, circulate, correct, fix, forward, order,
-    post, print, proofread, publish, review, revise, send, share, shorten, sign, submit,
-    summari[sz]e, translate, update, upload""")
+_STEP = any_of("""analy[sz]e, ask, book, call, check, circulate, compare, contact,
+    correct, fix, forward, invite, order, post, print, proofread, publish, review,
+    revise, send, share, shorten, sign, submit, summari[sz]e, translate, update,
+    upload""")
 # With any other verb, it is an opinion or says who carries on, and is no new task.
 _REFERS_BACK = (
     rf"^(?!{_STEP} (?:it|them))"

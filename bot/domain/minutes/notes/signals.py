@@ -39,7 +39,9 @@ OFF_THE_LIST = (
 )
 CALLED_OFF = any_of(rf"""{vocabulary.CANCELLED}, scrapp?(?:ed)?, shelved, called off,
     stopped(?! \w), stopped for good, no longer (?:needs?|ha(?:s|ve)) to,
-    binn(?:ed|ing), killed, decided against(?= the | an? ),
+    (?:(?<=is )|(?<=are ))off(?=[.,]|$| for good| the table), unnecessary(?! \w), axed,
+    (?<!not )(?:scrapp|abandon)ing(?= the ), binn(?:ed|ing), killed,
+    decided against(?= the | an? ),
     (?<!not )(?<!t )forget (?:about )?(?:it|the), no longer going,
     we (?:will not|won.t|do not|don.t) (?:do|buy),
     not (?:\w+ ){{0,2}}pursu\w+,

@@ -272,7 +272,8 @@ IRREGULAR = {
     "wrote": "write",
 }
 PARTICIPLE = rf"(?:\w+ed|\w*read|{'|'.join(IRREGULAR)})"
-HEDGE = _any("maybe, perhaps, probably, possibly, potentially, hopefully, might")
+HEDGE = _any("""maybe, perhaps, probably, possibly, potentially, presumably, hopefully,
+    might""")
 RESERVATION = _any(r"""but, except\w*, apart from, however, only, part(?:ly|ial\w*),
     still, yet, outstanding, remain\w*, pending, awaiting, subject to, if, mais, sauf,
     partie, partiel\w*, reste, aber, teilweise, zum teil, bis auf, au(?:ss|ß)er, noch,
