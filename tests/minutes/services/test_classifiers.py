@@ -132,3 +132,23 @@ def test_task_that_resembles_a_private_plan_is_ticked(database, text, expected):
     found = offers(with_open(database, "Write the hiking guide | Anna"), text)
 
     assert found == [expected]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "I do wonder whether we have been too ambitious.",
+        "I keep my dates in a paper diary.",
+        "Piet reads the minutes on the train, he says.",
+    ],
+)
+def test_unlikely_task_without_a_deadline_is_not_offered(database, text):
+    assert offers(with_open(database, "Write the foreword | Zora"), text) == []
+
+
+def test_unlikely_decision_is_not_ticked(database):
+    text = "We chose open standards because the hospitals insisted, she told us."
+
+    found = offers(with_open(database, "Write the foreword | Zora"), text)
+
+    assert all(offer.startswith("? ") for offer in found)

@@ -39,10 +39,10 @@ LIMITS = {
         "decision": 2,
     },
     "unseen": {
-        "whole meeting": 42,
-        "done": 16,
+        "whole meeting": 40,
         "task": 16,
-        "extra": 14,
+        "done": 15,
+        "extra": 12,
         "dropped": 6,
         "new date": 6,
         "decision": 4,
@@ -51,13 +51,13 @@ LIMITS = {
     },
 }
 LIMITS_AS_TICKED = {
-    "whole meeting": 66,
-    "done": 37,
+    "whole meeting": 64,
+    "done": 36,
     "task": 34,
     "new date": 17,
     "decision": 16,
     "dropped": 8,
-    "extra": 6,
+    "extra": 4,
     "new owner": 3,
 }
 # The most single reports that are wrongly ticked, wrongly suggested and missed.
@@ -75,13 +75,13 @@ LINE_LIMITS = {
     "lines_tuning": {
         "task missed": 41,
         "decision missed": 8,
-        "extra ticked": 17,
-        "extra suggested": 52,
+        "extra ticked": 16,
+        "extra suggested": 47,
     },
     "lines_unseen": {
         "task missed": 34,
         "decision missed": 14,
-        "extra ticked": 12,
+        "extra ticked": 10,
         "extra suggested": 30,
     },
 }

@@ -527,7 +527,7 @@ class DecisionCollector:
         # On unfamiliar subjects, the classifier alone is too often wrong to tick one.
         is_confirmed = is_likely and has_words
         is_confirmed &= not mentions(_ONLY_SUGGESTED, sentence)
-        if is_informal and (
+        if is_possible and (
             is_confirmed or prose.is_clear_decision(self._with_subject(sentence))
         ):
             if len(self._clear) < MAX_ITEMS:

@@ -280,6 +280,11 @@ class ProseTaskCollector:
         actions = [with_topic(each, topic) for each in tasks]
         action = actions[0]
         is_dated |= has_arrow and self._reader.is_ahead(action)
+        is_task = starts_with_verb(action.text) or ends_with_owner_and_date(sentence)
+        has_deadline = is_dated or (is_task and action.due)
+        likelihood = self._likelihood_of(written)
+        if likelihood is Likelihood.UNLIKELY and not has_deadline:
+            return [], []
         is_doubtful = (
             line.is_struck
             or is_conditional
@@ -287,16 +292,12 @@ class ProseTaskCollector:
             or is_hedged(sentence)
             or self._assigned[MAX_ITEMS:]
         )
-        is_task = starts_with_verb(action.text) or ends_with_owner_and_date(sentence)
         has_subject = sentence == planned and bool(action.owners)
-        likelihood = self._likelihood_of(written)
         is_ours = any(map(self._reader.people.are_members, action.owners))
         is_likely = likelihood is Likelihood.LIKELY and is_ours
         # Any two of these signs will do.
         if sum((is_dated, is_task, has_subject, is_likely)) > 1 and not is_doubtful:
             return actions, []
-        if likelihood is Likelihood.UNLIKELY and not (is_dated or is_task):
-            return [], []
         return [], actions
 
 
