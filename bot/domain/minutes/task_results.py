@@ -252,8 +252,10 @@ def _objects(words: str, sentence: str, task: str) -> Iterator[str]:
 
 def _is_part_of_name(word: re.Match[str], task: str) -> bool:
     """Whether a word is the "live" of "live stream", which the task has too."""
-    following = word.string[word.end() :].split()[:1]
-    return bool(following) and f" {word[0]} {following[0]}".lower() in task.lower()
+    following = word.string[word.end() :].strip().partition(" ")[0]
+    if not following or following in vocabulary.FILLERS:
+        return False
+    return f" {word[0]} {following}".lower() in task.lower()
 
 
 def _phrases_around(

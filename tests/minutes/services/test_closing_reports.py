@@ -81,3 +81,11 @@ def test_work_that_is_called_off_is_offered_as_cancelled(database, report):
     _, status = closing(database, "Organise the hospital visit", report)
 
     assert status is ActionStatus.CANCELLED
+
+
+def test_result_may_be_worded_as_in_the_title(database):
+    report = "The map is online for members."
+
+    found = closing(database, "Put the map online for members", report)
+
+    assert found == ("ticked", ActionStatus.DONE)
