@@ -158,8 +158,9 @@ def new_group(template, engines, path):
 
 def groups_for(name, template, engines, folder):
     """Yield each case with a group of its own."""
-    for number, case in enumerate(cases_in(name)):
-        with new_group(template, engines, folder / f"{number}.db") as group:
+    for case in cases_in(name):
+        # One path means one engine, which compiles each statement only once.
+        with new_group(template, engines, folder / "group.db") as group:
             yield group, case
 
 
