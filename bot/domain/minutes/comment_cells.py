@@ -69,7 +69,7 @@ def with_hints(
 
 
 def _possible_owners(item: NotesItem, key_of: Callable[[str], str]) -> list[str]:
-    """Return a comment's capitalised words, those before "takes over" first."""
+    """Return a comment's capitalised words, the likeliest new owner first."""
     verb = re.escape(item.outcome.text.partition(" ")[0])
     takes_it = rf"{HANDOVER}|(?:will {verb}|{verb}s) (?:it|them)"
     before, *after = re.split(rf"(?i)\b(?=(?:{takes_it})\b)", item.comment, maxsplit=1)

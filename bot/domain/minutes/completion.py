@@ -65,9 +65,11 @@ _IN_PLACE = any_of(r"""in(?! on| the middle| touch| contact| charge), out, up, t
     available, working(?! on), there(?=\W*$)""")
 # After a name, these can only be in the past tense: the present would end in s.
 _PAST_LIKE_PRESENT = r"(?<=\w )(?<!to |ll |we )(?<!\bi )(?:put|set|cut)(?= the | up )"
+# "Report: in" and "Logos all in".
+_BARE_PARTICLE = r"(?:(?<=: )|(?<=- )|all )(?:in|out|up)(?=[.,]|$)"
 _OUTCOME = any_of(rf"""{signals.PAST}, {_PAST_LIKE_PRESENT},
     {vocabulary.DONE}, ready, live, online, ok,
-    (?<=: )yes(?=\W*$), (?:(?<=: )|(?<=- )|all )(?:in|out|up)(?=[.,]|$), {ON_THE_SITE},
+    (?<=: )yes(?=\W*$), {_BARE_PARTICLE}, {ON_THE_SITE},
     ha(?:s|ve) (?:now |them )?all, final(?![ -]\w),
     (?:is|are|been) (?:now |all |finally |already )?{_IN_PLACE}""")
 # These finish some kinds of task, and say nothing about any other.
@@ -169,9 +171,9 @@ def subject_of(report: str) -> str:
 
 def progress_of(report: str, task: str, *, is_listed: bool) -> Progress:
     """Return how a task stands; ``is_listed`` if the report is in a list of actions."""
-    if last_verb(task) == "cancel":  # or its own verb would give the task up
-        report = _CANCEL.sub(r"end\1", report)
-        task = _CANCEL.sub(r"end\1", task)
+    if last_verb(task) == "cancel":
+        report = _with_neutral_verb(report)
+        task = _with_neutral_verb(task)
     report = _without_content(_SEE_LINK.sub("", report), task)
     if mentions(r"^\w*read", task) and report.startswith(task):
         report = report.partition(" ")[2]  # or the title itself would say "read"
@@ -212,6 +214,12 @@ def signs_in(remark: str, task: str) -> Iterator[str]:
         "several steps": last_step(task) != task,
     }
     return (name for name, is_present in signs.items() if is_present)
+
+
+def _with_neutral_verb(text: str) -> str:
+    """Reword "cancel" as "end", so that a task to cancel doesn't read as given up."""
+    text = re.sub(rf"\b{signals.IS_OFF}", "cancelled", text)
+    return _CANCEL.sub(r"end\1", text)
 
 
 def _without_content(report: str, task: str) -> str:

@@ -99,7 +99,7 @@ def evidence_for(action: NotesItem, passage: Passage) -> int:
 
 
 def _is_its_subject(sentence: Sentence, action: NotesItem) -> bool:
-    """Whether a sentence is like "Flyer: OK" or "The flyer will be late"."""
+    """Whether a sentence is like "The flyer will be late", or states its result."""
     task = action.outcome.text
     subject = _SUBJECT_OF_STATE.match(sentence.text)
     is_subject = subject is not None and names_task(subject[1], task)

@@ -37,9 +37,11 @@ OFF_THE_LIST = (
     r"(?:(?:take|remove|strike) (?:it|this)|taken|removed|struck)"
     r" (?:off|from) the (?:action )?list"
 )
+# "The visit is off", unlike "Jo is off this week".
+IS_OFF = r"(?:(?<=is )|(?<=are ))off(?=[.,]|$| for good| the table)"
 CALLED_OFF = any_of(rf"""{vocabulary.CANCELLED}, scrapp?(?:ed)?, shelved, called off,
     stopped(?! \w), stopped for good, no longer (?:needs?|ha(?:s|ve)) to,
-    (?:(?<=is )|(?<=are ))off(?=[.,]|$| for good| the table), unnecessary(?! \w), axed,
+    {IS_OFF}, unnecessary(?! \w), axed,
     (?<!not )(?:scrapp|abandon)ing(?= the ), binn(?:ed|ing), killed,
     decided against(?= the | an? ),
     (?<!not )(?<!t )forget (?:about )?(?:it|the), no longer going,
