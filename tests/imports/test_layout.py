@@ -299,6 +299,57 @@ def test_wrapped_names_are_joined():
     assert paragraphs(column(lines, 50, 700)) == [" ".join(lines)]
 
 
+NOTES = [
+    "The survey of the members went out last week",
+    "Ada will book the room for the spring workshop",
+    "Agreed to charge no fee for the spring workshop",
+    "The next call is on 9 March at the usual time",
+]
+TERSE = [
+    "survey of the members - went out last week",
+    "ada will book the room for the workshop",
+    "no fee for the workshop, all of us agreed",
+    "bo still looking for a second speaker",
+    "logo - scrapped, we use that of the network",
+    "next call on 9 march, at the usual time",
+]
+RAGGED = ["survey: done", "ada will book the room for the workshop.", "no fee", "aob"]
+
+
+@pytest.mark.parametrize("lines", [NOTES, TERSE, RAGGED])
+def test_lines_that_end_before_the_margin_stay_apart(lines):
+    assert paragraphs(column(lines, 70, 700)) == lines
+
+
+AT_THE_MARGIN = [
+    "People in the villages waited four months for a test at the only clinic in",
+    "North Example, until pharmacists began to record the rhythm and send it to",
+    "South Sample, where a cardiologist reads it on the same day and replies to",
+    "North Example.",
+]
+NARROW = [
+    "People in the villages waited four months",
+    "for a test at the only clinic in the county of",
+    "North Example, until the pharmacists of",
+    "South Sample began to record the rhythm.",
+]
+
+
+@pytest.mark.parametrize("lines", [AT_THE_MARGIN, NARROW])
+def test_line_that_wraps_before_a_name_is_joined(lines):
+    assert paragraphs(column(lines, 110, 700)) == [" ".join(lines)]
+
+
+def test_lines_beside_another_column_are_not_measured_against_the_margin():
+    left = ["People waited four months for a test in", "North Example."]
+    right = ["Pharmacists now record the rhythm in", "South Sample."]
+
+    assert paragraphs(column(left, 50, 700) + column(right, 320, 700)) == [
+        " ".join(left),
+        " ".join(right),
+    ]
+
+
 def test_numbered_items_keep_their_lists_and_owners():
     items = [("1", "Budget", "- Send it", "AE"), ("2", "Events", "- Book it", "BV")]
     page = "".join(

@@ -16,6 +16,7 @@ from bot.documents.blocks import (
 from bot.documents.layout import Box, reading_order, text_blocks
 from bot.documents.pdf.grids import Grid
 from bot.documents.pdf.hyphens import LineJoiner
+from bot.documents.pdf.line_ends import with_hard_breaks
 from bot.documents.pdf.lines import Line, lines_of, with_drawn_bullet
 from bot.documents.pdf.margins import (
     split_margins,
@@ -80,6 +81,7 @@ def read_pdf(data: bytes) -> Document:
         for panel in _panels(body, page.box):
             tables, rest = split_tables(panel, page.grid, joiner, is_form=is_own)
             ordered[-1] += _in_reading_order(rest, tables, body_size)
+        ordered[-1] = with_hard_breaks(ordered[-1], page.box)
         for turned in page.turned:
             labels = [replace(line, is_aside=True) for line in turned]
             ordered[-1] += _in_reading_order(labels, [], body_size)

@@ -45,7 +45,7 @@ class Line:
     """A line of text, or a table row if it has ``cells``.
 
     ``order`` is its position in the drawing order. Its first ``bold_length`` visible
-    characters are bold.
+    characters are bold. It ``has_hard_break`` if its author is known to have ended it.
     """
 
     text: str
@@ -57,6 +57,7 @@ class Line:
     cells: tuple[str, ...] = ()
     is_aside: bool = False
     bold_length: int = 0
+    has_hard_break: bool = False
 
     @property
     def bold_prefix(self) -> str:

@@ -7,24 +7,26 @@ from itertools import pairwise
 from statistics import median
 
 from bot.documents.pdf.hyphens import LineJoiner
+from bot.documents.pdf.line_ends import (
+    LETTERED,
+    fills_column,
+    is_mid_sentence,
+    lines_near,
+)
 from bot.documents.pdf.lines import BULLET, Line, are_names
 from bot.domain.common.files.documents import TextBlock, row
 from bot.domain.practices.extraction.covers import ends_title
 
 _NUMBERED = re.compile(r"\d{1,2}[.)][\d.]*+\s")
-_LETTERED = re.compile(r"[a-h][.)] [A-Z]|[a-h]\) ")
 _LABEL = re.compile(r"[^\W\d][^:.,]{1,30}:\s")
 _DEFAULT_LEADING = 1.2
 _MAX_LEADING = 2.4
 _PARAGRAPH_GAP = 1.25
 _HEADLINE_LEADING = 1.6
 _HEADLINE_RATIO = 1.15
-_SHORT_LINE = 0.85
-# These three are multiples of the font size.
-_MIN_COLUMN_WIDTH = 10
+# These two are multiples of the font size.
 _MIN_INDENT = 0.5
 _MAX_INDENT = 8
-_NEARBY = 4  # lines
 
 
 def paragraphs(
@@ -74,8 +76,7 @@ def _groups(lines: Sequence[Line], body_size: float) -> list[list[Line]]:
         elif line.size > body_size * _HEADLINE_RATIO:
             continues = _continues_headline(group[-1], line)
         else:
-            nearby = lines[max(at - _NEARBY, 0) : at + _NEARBY]
-            continues = _continues(group, line, leading, nearby)
+            continues = _continues(group, line, leading, lines_near(lines, at))
         if continues:
             group.append(line)
         else:
@@ -85,14 +86,9 @@ def _groups(lines: Sequence[Line], body_size: float) -> list[list[Line]]:
 
 def _leading(lines: Sequence[Line]) -> float:
     """Measure the normal line spacing from lines that wrap mid-sentence."""
-    steps = [_step(a, b) for a, b in pairwise(lines) if _is_mid_sentence(b)]
+    steps = [_step(a, b) for a, b in pairwise(lines) if is_mid_sentence(b)]
     usual = [step for step in steps if 1 <= step <= _MAX_LEADING]
     return median(usual) if usual else _DEFAULT_LEADING
-
-
-def _is_mid_sentence(line: Line) -> bool:
-    """Whether a line begins in lower case, and not with an item's letter."""
-    return line.text[0].islower() and not _LETTERED.match(line.text)
 
 
 def _step(above: Line, line: Line) -> float:
@@ -121,12 +117,12 @@ def _continues(
     step = _step(last, line)
     is_near = 0 < step <= leading * _PARAGRAPH_GAP and last.box.shares_column(line.box)
     is_open = not last.text.endswith((".", "!", "?", ":"))
-    is_full = _is_full(last, line, nearby)
-    if is_open and _is_mid_sentence(line):
+    is_full = fills_column(last, line, nearby) and not last.has_hard_break
+    if is_open and is_mid_sentence(line) and not last.has_hard_break:
         is_next_column = step <= 0 and is_full and last.is_bold == line.is_bold
         if is_near or is_next_column:
             return True
-    is_item = _NUMBERED.match(line.text) or _LETTERED.match(line.text)
+    is_item = _NUMBERED.match(line.text) or LETTERED.match(line.text)
     if not is_near or is_item or _LABEL.match(line.text):
         return False
     if len(group) == 1 and last.is_bold != line.is_bold:
@@ -141,13 +137,3 @@ def _is_name_list(last: Line, line: Line, nearby: Sequence[Line]) -> bool:
     """Whether the lines list people. Two bold ones alone are more often a heading."""
     has_third = any(are_names([other]) for other in nearby if other not in {last, line})
     return are_names([last, line]) and (has_third or not line.is_bold)
-
-
-def _is_full(line: Line, following: Line, nearby: Sequence[Line]) -> bool:
-    """Whether the next word would not have fitted, so the line had to wrap."""
-    column = (other for other in nearby if other.box.shares_column(line.box))
-    widths = sorted(other.box.width for other in column if not other.cells)
-    width = max(median(widths[-3:] or [0]), _MIN_COLUMN_WIDTH * line.size)
-    next_word = following.text.partition(" ")[0]
-    needed = following.box.width * (len(next_word) + 1) / len(following.text)
-    return line.box.width + needed >= width * _SHORT_LINE
