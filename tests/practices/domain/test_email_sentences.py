@@ -28,6 +28,15 @@ def email(*paragraphs):
         "Give me a ring on +32 470 12 34 56 if anything is unclear.",
         "Call me if you have questions.",
         "By the way, are you coming to the dinner?",
+        "Greetings from sunny Valencia.",
+        "Congratulations to your new job!",
+        "Happy Easter!",
+        "Merry Christmas to you and your family!",
+        "Long time since we spoke.",
+        "Enjoy the sun!",
+        "It is finally snowing here in Oulu!",
+        "I am just back from holiday.",
+        "I cannot join the next meeting, sorry.",
     ],
 )
 def test_personal_remark_is_left_out_and_reported(remark, position):
@@ -58,6 +67,10 @@ def test_remark_within_a_paragraph_is_left_out():
         "Take care to involve the nurses early.",
         "All the best ideas came from carers.",
         "Greetings to residents are shown on the screen.",
+        "Greetings from relatives are shown on the screen.",
+        "Happy Easter cards go to every resident.",
+        "It is snowing here half of the year, so nurses cannot drive.",
+        "I cannot join the calls, so the nurse decides alone.",
         "I hope the rollout goes well.",
         "I was on holiday when the idea came.",
         "Sorry for the detail, but the nurse needs a second screen.",
@@ -67,6 +80,37 @@ def test_words_about_the_practice_are_kept(words):
     practice = extract_practice(email(START, words, END))
 
     assert words in practice.description
+
+
+@pytest.mark.parametrize(
+    "postscript",
+    [
+        "PS: I will be on holiday until 20 August.",
+        "P.S. Say hi to Piet! Did you get my invoice?",
+        "PS - I will send the photos\ntomorrow.",
+        "PS: Have a nice weekend!\n\nPPS: Are you going to the fair this year?",
+    ],
+)
+def test_personal_postscript_is_left_out_and_reported(postscript):
+    text = f"{email(START, END)}\n\n{postscript}"
+
+    assert extract_practice(text).description == f"{START}\n\n{END}"
+    assert " ".join(postscript.split()) in " ".join(omitted_credits(text))
+
+
+@pytest.mark.parametrize(
+    "postscript",
+    [
+        "PS: The guide is in Finnish only. Have a nice weekend!",
+        "PS: I forgot to say that it is free.",
+        "PS: I was a night nurse myself.",
+        "PS: I counted 40 calls last week.",
+    ],
+)
+def test_postscript_about_the_practice_is_kept(postscript):
+    text = f"{email(START, END)}\n\n{postscript}\n\nPPS: Say hi to Piet!"
+
+    assert extract_practice(text).description == f"{START}\n\n{END}\n\n{postscript}"
 
 
 def test_quoted_courtesy_at_the_end_is_kept():
@@ -86,6 +130,8 @@ def test_quoted_courtesy_at_the_end_is_kept():
         ("We named it Hospital at Home because that is clear.", "Hospital at Home"),
         ("We run the scheme under the name eSestra.", "eSestra"),
         ("It is a hotline, which we call Night Line.", "Night Line"),
+        ("We call it Data for Nurses together with them.", "Data for Nurses"),
+        ("We call it Data for Nurses among the staff.", ""),
         ("A company called Medisoft built the app.", ""),
         ("We copied it from a Danish project called TeleCare.", ""),
         ("We have a partner, the name is Medisoft.", ""),
@@ -98,6 +144,28 @@ def test_title_is_the_name_that_a_sentence_gives_the_practice(sentence, title):
 
     assert practice.title == title
     assert sentence in practice.description
+
+
+@pytest.mark.parametrize(
+    ("sentence", "title"),
+    [
+        ("We run a course called Data for Nurses.", "Data for Nurses"),
+        ("We developed an app called MediBuddy for carers.", "MediBuddy"),
+        ("Our cluster has built a platform named CareLink with them.", "CareLink"),
+        ("In 2025 we set up a living lab, called HomeLab, in a flat.", "HomeLab"),
+        ("We work with a company called MedSoft.", ""),
+        ("We use a tool called Miro.", ""),
+        ("We hired a coach named Maria Muster.", ""),
+        ("We created a tool for a hospital called St Mary.", ""),
+        ("We created tools for hospitals called St Mary.", ""),
+        ("Before that we ran an earlier course called Basics.", ""),
+        ("Next we will start a course called Basics.", ""),
+        (f"{START} {END} We also run a newsletter called Night News.", ""),
+        (f"{START} {END} We built a dashboard called Night View.", ""),
+    ],
+)
+def test_title_is_the_name_of_what_the_opening_presents(sentence, title):
+    assert extract_practice(email(sentence, START, END)).title == title
 
 
 def test_name_in_the_introduction_wins_over_the_subject():

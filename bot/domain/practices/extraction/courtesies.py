@@ -34,20 +34,29 @@ _CLOSES = re.compile(
     r"|if you (?:need (?:any|more)\w*|have (?:any )?questions|would like(?! to))"
     r"|you can (?:correct|cut|edit|shorten)|your (?:comments|disposal|feedback)))\b"
 )
+_TIME_OFF = "(?:holiday|vacation|weekend|trip|summer|sun|break)s?"
+_SMALL_TALK = (
+    r"(?:happy|merry) (?:christmas|easter|holidays|new year)(?: to (?:all|you).*)?"
+    r"|(?:\w+ )?greetings from (?:\w+ ){,2}\w+"
+    r"|it(?: is|.s) (?:\w+ )?(?:freezing|raining|snowing|sunny) here(?: in \w+)?"
+    rf"|I(?: am|.m) (?:just )?back from (?:my )?{_TIME_OFF}"
+    r"|I (?:missed|can.?t \w+|cannot \w+) the (?:last|next) (?:call|meeting)"
+    r"|welcome back|long time (?:no see|since we \w+)"
+)
 # Unlike the phrases above, these are personal wherever in an email they stand.
 _PERSONAL = re.compile(
     r"(?i)(?:(?:and|also|anyway|by the way|first of all|just|please|you can) )*"
     r"(?:how (?:are (?:you|things)(?= and| doing|\W*$)|is (?:your|the) family)"
-    r"|(?:how was|enjoy) (?:your|the) (?:holiday|vacation|weekend|trip|summer|break)s?"
+    rf"|(?:how was|enjoy) (?:your|the) {_TIME_OFF}"
     r"|(?:did you have a (?:good|nice)|are you (?:coming|back))(?=.*\?)"
     r"|(?:I )?hope (?:you(?! can| will)|your|all is|.*(?:are|is|went|you) well\W*$)"
     r"|(?:\w+ ){,3}(?:good|great|lovely|nice) (?:to )?(?:see|meet|talk|hear).{,9} you"
-    r"|(?:I am )?(?:sorry|apologies) (?:for|that I)|congrat\w+ on (?:the|your)"
+    r"|(?:I am )?(?:sorry|apologies) (?:for|that I)|congrat\w+ (?:on|to) (?:the|your)"
     r"|(?:call|ring|phone|write|contact|reach) me(?= (?:anytime|at|if|on)|\W*$)"
     r"|give me a (?:call|ring)|(?:we )?see (?:you|us) (?:at|in|next|on|soon)|talk soon"
     r"|(?:give )?(?:my |best )*(?:greetings|regards) to(?!.* (?:is|are) )|safe travels"
     r"|say (?:hello|hi) to|good luck with|all the best (?:for|to)"
-    r"|(?:welcome back|long time no see)\W*$)(?!\w)"
+    rf"|(?:{_SMALL_TALK})\W*$)(?!\w)"
 )
 _CLAUSE_END = re.compile(r",? (?:[\u2013-]|but|because|and(?= we| our)) |[,;] ")
 # These clauses may go with a personal remark, but are none on their own.
@@ -68,7 +77,7 @@ _STEM = re.compile(
 )
 _ADVICE = re.compile(
     r"(?i)\b(?:advi[cs]e|copy|learn\w*|lessons?|recommend\w*|tips?"
-    r"|I would(?! be| like))\b"
+    r"|I would(?! be| like)|forgot to (?:add|mention|say))\b"
 )
 _AS_PROMISED = re.compile(
     r"(?i)\s*as (?:agreed|discussed|mentioned|promised|requested)[^,.\n]{,40}[,.]"
@@ -179,10 +188,18 @@ def split_remarks(text: str) -> tuple[str, list[str]]:
     return text.rstrip(), remarks
 
 
+def is_courtesy(words: str, story: str) -> bool:
+    """Whether some words below a story are only for the reader."""
+    above = f"{story}\n\n"
+    rest, _ = split_remarks(above + words)
+    return start_of_farewell(rest) <= len(above)
+
+
 def _is_personal(sentence: str) -> bool:
     """Whether a sentence has nothing but words for the reader in person."""
-    main = [each for each in _CLAUSE_END.split(sentence) if not _ASIDE.fullmatch(each)]
-    is_personal = bool(main) and all(map(_PERSONAL.match, main))
+    clauses = _CLAUSE_END.split(sentence)
+    others = [each for each in clauses if not _PERSONAL.match(each)]
+    is_personal = others != clauses and all(map(_ASIDE.fullmatch, others))
     return is_personal and not _has_fact(_PRIVATE_FIGURE.sub("", sentence))
 
 

@@ -130,12 +130,14 @@ def _read(header: Sequence[str], body: str, *, is_in_thread: bool) -> _Message:
         text, signature = signatures.split_at_name(text)
     text, remarks = courtesies.split_remarks(text)
     farewell = courtesies.start_of_farewell(text)
-    parts = (part.strip("\n").rstrip() for part in (text[:farewell], postscript))
+    story = text[:farewell]
+    postscript, personal = signatures.split_personal_postscripts(postscript, story)
+    parts = (part.strip("\n").rstrip() for part in (story, postscript))
     return _Message(
         text="\n\n".join(filter(None, parts)),
         header=header,
         opening=opening,
-        farewell=" ".join([*remarks, text[farewell:]]),
+        farewell=" ".join([*remarks, text[farewell:], *personal]),
         signature=signature,
     )
 

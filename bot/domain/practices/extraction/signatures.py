@@ -6,7 +6,8 @@ from itertools import dropwhile, takewhile
 
 from bot.domain.common.capitals import NAME
 from bot.domain.common.personal_data.contact_details import contact_details
-from bot.domain.practices.extraction.courtesies import ends_statement
+from bot.domain.common.text import normalise_line
+from bot.domain.practices.extraction.courtesies import ends_statement, is_courtesy
 from bot.domain.practices.extraction.credits import is_detail, is_sign_off, is_signature
 from bot.domain.practices.extraction.outline import is_item
 from bot.domain.practices.extraction.sentences import is_finished
@@ -20,7 +21,7 @@ _OWN_SIGN_OFF = re.compile(r"(?!Dear|H[ei])(?:\w+ly|\w+(?: [a-z]+){1,6}),")
 _ROLE = re.compile(r"(?:[,|]| [(\u2013-]).*")
 _CONFIDENTIAL = re.compile(r"(?i)confiden[ctz]i[ae]l|vertr[ao]u\w+|intended recipient")
 _MESSAGE = re.compile(r"(?i)mail|mes+ag|mensaje|nachricht|bericht")
-_POSTSCRIPT = re.compile(r"\W*P\.?S\b")
+_POSTSCRIPT = re.compile(r"\W*(?:P\.?){1,2}S\b\W*")
 # Fewer words are a remark, and not a practice.
 MIN_WORDS = 25
 _MAX_LENGTH = 200
@@ -34,6 +35,19 @@ def split_at_signature(text: str) -> tuple[str, str, str]:
         return text, "", ""
     end = start + 1 + _length_of_signature(lines[start + 1 :], lines[:start])
     return "\n".join(lines[:start]), "\n".join(lines[start:end]), "\n".join(lines[end:])
+
+
+def split_personal_postscripts(below: str, story: str) -> tuple[str, list[str]]:
+    """Take the likes of "PS: Say hi to Piet!" out of the text below a signature."""
+    kept = []
+    personal = []
+    for paragraph in below.split("\n\n"):
+        marker = _POSTSCRIPT.match(paragraph)
+        if marker and is_courtesy(normalise_line(paragraph[marker.end() :]), story):
+            personal.append(paragraph)
+        else:
+            kept.append(paragraph)
+    return "\n\n".join(kept), personal
 
 
 def split_at_name(text: str) -> tuple[str, str]:

@@ -56,17 +56,28 @@ _NAMED_PROJECT = re.compile(
     rf"(?P<after>{_NAME}|[\"“„«][^\"“”„«»]{{3,100}}[\"”“»])"
 )
 _KIND = "(?:practice|project|program(?:me)?|initiative|scheme|service|solution|example)"
+# A name is quoted, or has capitals, or is the short rest of its sentence.
+_GIVEN_NAME = (
+    rf"(?P<name>[\"'“„«\u2018] ?[a-z]?{CAPITAL}[^\"“”„«»]{{2,80}}?[\"'”“»\u2019](?!\w)"
+    rf"|[a-z]?{CAPITAL}[\w@+-]*+(?: (?:[a-z]{{1,3}} )?{CAPITAL}[\w@+-]*+){{,4}}+"
+    r"(?= ?[^\w ]|$| (?:and|at|because|every|for|in|on|since|that|to|together|where"
+    r"|which|with|\w+s)\b)"
+    rf"|(?:(?<= it | is )|(?<=this |lled )){CAPITAL}[\w-]+(?: [\w-]+){{,3}}(?=\.$))"
+)
 _CALLED = re.compile(
     rf"(?:(?i:(?P<own>\bwe (?:\w+ )?(?:call|name)e?d? (?:it|th(?:e|is) {_KIND}|this)"
     r"|\bwhich we (?:call|name)e?d?)"
     rf"|\b(?:it|{_KIND})(?: is|.s| was|, which is|,)? (?:called|named|known as|titled)"
     rf"|\b(?:the|its) (?:name|title)(?: of \w+ {_KIND})? is|under the name"
     r"|has the (?:name|title)):? (?:the )?|\bour (?:project|programme|initiative) )"
-    # A name is quoted, or has capitals, or is the short rest of its sentence.
-    rf"(?P<name>[\"'“„«\u2018] ?[a-z]?{CAPITAL}[^\"“”„«»]{{2,80}}?[\"'”“»\u2019](?!\w)"
-    rf"|[a-z]?{CAPITAL}[\w@+-]*+(?: (?:[a-z]{{1,3}} )?{CAPITAL}[\w@+-]*+){{,4}}"
-    r"(?= ?[^\w ]|$| (?:and|because|for|in|since|that|to|where|which|with|\w+s)\b)"
-    rf"|(?:(?<= it | is )|(?<=this |lled )){CAPITAL}[\w-]+(?: [\w-]+){{,3}}(?=\.$))"
+    + _GIVEN_NAME
+)
+# "We run a course called…", unlike "We built a tool for a hospital called…".
+_PRESENTED = re.compile(
+    r"(?i:\b(?:we|our \w+) (?:ha(?:s|ve) )?"
+    r"(?:run|runs|ran|offers?|organi[sz]e[sd]?|built|created|developed|launched"
+    r"|set up|started) an? (?:(?!(?:at|by|for|in|of|with) )[\w-]+,? ){1,4}"
+    r"(?:called|named) (?:the )?)" + _GIVEN_NAME
 )
 _OWN = re.compile(rf"(?i)\b(?:(?:we|our)\b.*|th(?:e|is) )\b{_KIND}\b")
 _OF_OTHERS = re.compile(
@@ -86,6 +97,7 @@ _MAX_WORDS = 16
 _LETTERHEAD_LENGTH = 200
 _MAX_LINE_LENGTH = 300
 _NAMING_LENGTH = 2000
+_OPENING_SENTENCES = 2
 
 
 def split_title(sections: Sequence[TextSection]) -> tuple[str, list[TextSection]]:
@@ -104,14 +116,24 @@ def split_title(sections: Sequence[TextSection]) -> tuple[str, list[TextSection]
 
 def stated_name(text: str) -> str:
     """Return the name that a sentence gives to the writer's own practice, if any."""
-    for previous, sentence in pairwise(["", *split(text[:_NAMING_LENGTH])]):
+    sentences = split(text[:_NAMING_LENGTH])
+    for previous, sentence in pairwise(["", *sentences]):
         if called := _CALLED.search(sentence):
             lead = sentence[: called.start("name")]
             subject = lead if _OWN.search(lead) else f"{previous} {lead}"
             is_own = _OWN.search(subject) and not _OF_OTHERS.search(subject)
             if called["own"] or is_own:
-                return _title(called["name"].strip("\u2018\u2019"), is_marked=True)
+                return _name_in(called)
+    # Further down, it is more often one of the practice's tools.
+    for sentence in sentences[:_OPENING_SENTENCES]:
+        presented = _PRESENTED.search(sentence)
+        if presented and not _OF_OTHERS.search(sentence[: presented.start("name")]):
+            return _name_in(presented)
     return ""
+
+
+def _name_in(match: re.Match[str]) -> str:
+    return _title(match["name"].strip("\u2018\u2019"), is_marked=True)
 
 
 def is_unsure(title: str, blocks: Sequence[TextBlock]) -> bool:
