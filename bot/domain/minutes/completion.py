@@ -174,6 +174,8 @@ def progress_of(report: str, task: str, *, is_listed: bool) -> Progress:
     if last_verb(task) == "cancel":
         report = _with_neutral_verb(report)
         task = _with_neutral_verb(task)
+    if mentions("(?:shut|switch|turn) .*off", task):
+        report = re.sub(rf"\b{signals.IS_OFF}", "done", report)
     report = _without_content(_SEE_LINK.sub("", report), task)
     if mentions(r"^\w*read", task) and report.startswith(task):
         report = report.partition(" ")[2]  # or the title itself would say "read"

@@ -295,7 +295,7 @@ def test_sentence_in_the_present_tense_is_offered_unless_it_only_tells(group):
         "Piet > poster for the fair": ["Poster for the fair"],
         "Piet, could you call the printer?": ["Call the printer"],
         "Piet's going to have a word with Jo.": ["Have a word with Jo"],
-        "Piet is gathering the logos.": ["Gathering the logos"],
+        "Piet is gathering the logos.": ["Gather the logos"],
         "It is late. He'll call the printer.": ["Call the printer"],
         "P -> check the licences": ["Check the licences"],
         "Piet books a room before we meet again.": ["Book a room before we meet again"],

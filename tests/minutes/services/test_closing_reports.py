@@ -49,6 +49,7 @@ def test_unfinished_work_is_not_ticked(database, title, report):
         ("Cancel the hotel rooms", "Cancel the hotel rooms: cancelled without a fee."),
         ("Cancel the hotel rooms", "The hotel rooms are cancelled."),
         ("Cancel the December meeting", "The December meeting is off."),
+        ("Switch off the old server", "The old server is off."),
         ("Set up online payment", "Online payment is set up."),
         ("Put the map online", "The map is online."),
         ("Book the flights and the hotel", "The flights and the hotel are booked."),

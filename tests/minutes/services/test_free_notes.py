@@ -29,8 +29,8 @@ STATUSES = {"open": "open", "done": "done", "dropped": "cancelled"}
 # The most wrong results of each kind.
 LIMITS = {
     "tuning": {
-        "whole meeting": 42,
-        "extra": 17,
+        "whole meeting": 41,
+        "extra": 14,
         "done": 13,
         "task": 13,
         "new date": 10,
@@ -82,7 +82,7 @@ LINE_LIMITS = {
         "task missed": 34,
         "decision missed": 14,
         "extra ticked": 10,
-        "extra suggested": 30,
+        "extra suggested": 29,
     },
 }
 

@@ -37,6 +37,7 @@ from bot.domain.minutes.notes.people import (
     is_usual_topic,
     starts_with_verb,
 )
+from bot.domain.minutes.notes.present_tense import only_describes, without_continuous
 from bot.domain.minutes.notes.pronouns import names_someone
 from bot.domain.minutes.notes.reported_tasks import reported_task
 from bot.domain.minutes.notes.sentence_kinds import Likelihood, likelihood_of
@@ -197,6 +198,7 @@ class ProseTaskCollector:
         for action in read_tasks(task, self._reader):
             is_new = self._reader.is_ahead(action) or not is_review
             firm = replace(action, selected=is_new and not action.is_done)
+            firm = without_continuous(firm, sentence)
             self._assigned.append(_with_label(with_topic(firm, subject), label))
         return True
 
@@ -226,6 +228,7 @@ class ProseTaskCollector:
         if len(owners) != 1 or self._likelihood_of(sentence) is not Likelihood.LIKELY:
             return []
         is_talk = vocabulary.mentions(_TALK_OR_NEWS, sentence)
+        is_talk |= only_describes(sentence)
         if is_talk or is_hedged(sentence) or prose.is_announcement(sentence):
             return []
         action = ProposedAction(
@@ -295,6 +298,7 @@ class ProseTaskCollector:
         has_subject = sentence == planned and bool(action.owners)
         is_ours = any(map(self._reader.people.are_members, action.owners))
         is_likely = likelihood is Likelihood.LIKELY and is_ours
+        actions = [without_continuous(each, written) for each in actions]
         # Any two of these signs will do.
         if sum((is_dated, is_task, has_subject, is_likely)) > 1 and not is_doubtful:
             return actions, []
@@ -385,7 +389,8 @@ def _label_of(text: str, people: NameRecogniser) -> str:
 
 def _topic_of(line: NotesLine, previous: str) -> str:
     """Return a line's agenda item, or else a few words on the line above it."""
-    item = "" if line.agenda_item.endswith(",") else line.agenda_item  # a greeting
+    is_greeting = line.agenda_item.endswith(",")
+    item = "" if is_greeting or line.agenda_item == line.text else line.agenda_item
     is_heading = _PLAIN_HEADING.fullmatch(previous) and not _GROUP_NAME.match(previous)
     return item or (previous if is_heading else "")
 

@@ -96,5 +96,6 @@ def _is_from_outside(match: re.Match[str], people: NameRecogniser) -> bool:
 def base_form(word: str) -> str:
     """Return the verb of "books", "booking" or "booked", if it is a known one."""
     stem = re.sub(r"(?:ing|ed|e?s)$", "", word)
-    forms = (word, vocabulary.IRREGULAR.get(word), stem, f"{stem}e")
+    undoubled = re.sub(r"([lnpt])\1$", r"\1", stem)  # "putting"
+    forms = (word, vocabulary.IRREGULAR.get(word), stem, f"{stem}e", undoubled)
     return next((form for form in forms if form and form in vocabulary.VERBS), "")

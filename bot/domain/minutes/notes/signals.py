@@ -23,7 +23,7 @@ _STANDS = any_of("""seem, remain, lack, miss, owe, join, leave, attend, arrive, 
     live, work, wait""")
 _OPINION = any_of(r"""(?:too|very|quite|rather|a bit) \w+,
     confusing, convincing, interesting, boring, (?:un)?clear, \w+ful, \w+less, weak,
-    better, nicer, easier""")
+    better, nicer, easier, (?:nice|overpriced)(?=\W*$)""")
 # In the present tense, any other verb may be a task or a decision.
 NO_WORK = any_of(rf"""am, is, are, was, were, be, ha(?:s|ve|d), do(?:es)? not, \w+n.t,
     can(?:not)?, could, would, may, might, (?:{_THINKS}|{_SAYS}|{_STANDS})(?:e?s)?,

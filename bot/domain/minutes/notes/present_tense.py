@@ -1,0 +1,45 @@
+"""Tell a task in the present tense from a habit, and from talk in the meeting."""
+
+import re
+from dataclasses import replace
+
+from bot.domain.minutes.notes.models import ProposedAction
+from bot.domain.minutes.notes.phrases import any_of
+from bot.domain.minutes.notes.reported_tasks import base_form
+from bot.domain.minutes.notes.vocabulary import mentions
+
+_POINT = "(?:concern|idea|issue|point|proposal|question|suggestion)s?"
+_TALK = any_of(rf"""questions the, critici[sz]es, describes, opens the (?:call|meeting),
+    (?:raises|brings up|supports) (?:the|an?|this) {_POINT},
+    gives (?:us )?an? (?:\w+ )?(?:update|overview|introduction),
+    shares (?:his|her) (?:experiences?|impressions?|views?),
+    introduces (?:(?:him|her)self|the new \w+), summari[sz]es the (?:debate|discussion),
+    asks? (?:my|him|her)self,
+    calls (?:the|this) (?:\w+ ){{1,3}}an? (?:disaster|mistake|success|step \w+)""")
+# Any of these puts the talk after the meeting.
+_ELSEWHERE = r"next|by|before|until|tomorrow|to|(?:for|with) the|in writing|\d+"
+_PERIOD = r"(?:\w+day|week|month|quarter|year|spring|summer|autumn|winter)"
+_HABIT = any_of(rf"""(?:every|each) {_PERIOD}, (?:once|twice) a {_PERIOD},
+    on \w+days""")
+_STARTS_NOW = r"from|starting|in future|now"
+_BE = r"(?:['\u2019][sm]| is| am| are| be)(?: also| now)?"
+_FIRST_VERB = re.compile(r"(?:Be )?([A-Za-z]+ing)\b")
+_LATER_VERB = re.compile(r"(?<= and )[a-z]+ing(?= (?:the|an?|it|them|our|out|up)\b)")
+
+
+def only_describes(sentence: str) -> bool:
+    """Whether a sentence is like "Jo raises the issue" or "Jo posts every week"."""
+    is_talk = mentions(_TALK, sentence) and not mentions(_ELSEWHERE, sentence)
+    is_habit = mentions(_HABIT, sentence) and not mentions(_STARTS_NOW, sentence)
+    return is_talk or is_habit
+
+
+def without_continuous(action: ProposedAction, sentence: str) -> ProposedAction:
+    """Reword "Booking the room" as "Book the room", if someone "is booking" it."""
+    first = _FIRST_VERB.match(action.text)
+    verb = base_form(first[1].lower()) if first else ""
+    if not (first and verb and re.search(rf"(?i){_BE} {first[1]}\b", sentence)):
+        return action
+    rest = action.text[first.end() :]
+    rest = _LATER_VERB.sub(lambda later: base_form(later[0]) or later[0], rest)
+    return replace(action, text=verb.capitalize() + rest)
