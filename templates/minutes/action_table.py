@@ -7,6 +7,7 @@ from datetime import date
 from typing import NamedTuple
 
 from bot.domain.actions.numbers import format_numbers, listed_numbers
+from bot.domain.common.capitals import capitalised
 from bot.domain.common.folding import letters_only
 from bot.domain.common.permissions import Role
 from bot.domain.minutes.edits import without_marks
@@ -104,7 +105,7 @@ def final_table(rows: Sequence[ActionRow], typed: Sequence[TypedRow], day: date)
 
 def _cells(row: ActionRow, owner: str) -> Iterator[str]:
     yield format_numbers(row.numbers)
-    yield markdown_inline(row.text)
+    yield markdown_inline(capitalised(row.text))
     yield owner or (NO_OWNER if row.status == "Open" else "")
     yield long_date(row.due) if row.due else ""
     yield markdown_inline(row.status)

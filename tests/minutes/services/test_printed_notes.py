@@ -3,6 +3,7 @@
 import pytest
 
 from bot.services.actions import commands as actions
+from bot.services.actions import creation
 
 from support.databases import stored
 from support.meetings.monthly_minutes import after_first_minutes
@@ -19,6 +20,17 @@ def group(database):
 def printed(group, notes):
     group.save(2, notes)
     return group.printed(2)
+
+
+@pytest.mark.parametrize(
+    ("typed", "listed"),
+    [("order the lunch", "Order the lunch"), ("eHealth survey", "eHealth survey")],
+)
+def test_action_from_a_command_is_listed_like_those_from_notes(group, typed, listed):
+    proposal = group.do(creation.interpret, text=f"Piet to {typed}", names=NAMES)
+    group.do(creation.record, draft=proposal.draft, source="command", names=NAMES)
+
+    assert f"| A-2 | {listed} |" in printed(group, "We met.")
 
 
 @pytest.mark.essential

@@ -2,6 +2,7 @@
 
 import re
 
+from bot.domain.common.capitals import capitalised
 from bot.domain.common.sentences import sentence_spans, split
 from bot.domain.practices.extraction.outline import is_item, sections_of
 from bot.domain.practices.extraction.sentences import has_figure, is_finished
@@ -107,21 +108,12 @@ _WISH_TO_SHARE = re.compile(
     rf"(?i)^(?:(?:{_OUR_PRACTICE}|{_SOMETHING_FROM_US})(?: ?:| [-\u2013])"
     rf"|(?!our){_OUR_PRACTICE}(?:[,.] {_APOLOGY})?\.)\s++(?=\S)"
 )
-# Unlike a link or an address.
-_PLAIN_WORD = re.compile(r"[^\W\d_][\w'\u2019-]*[,:]?\s")
 
 
 def without_wish(text: str) -> str:
     """Remove an opening such as "Here is our practice:", which needs no greeting."""
     rest = _WISH_TO_SHARE.sub("", _OPENING_APOLOGY.sub("", text))
     return text if rest == text else capitalised(rest)
-
-
-def capitalised(text: str) -> str:
-    """Begin with a capital where the writer went on in lower case."""
-    if _PLAIN_WORD.match(text) and text.split(maxsplit=1)[0].islower():
-        return text[0].upper() + text[1:]
-    return text
 
 
 def end_of_introduction(text: str) -> int:

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from itertools import pairwise, takewhile
 
-from bot.domain.common.capitals import NAME
+from bot.domain.common.capitals import NAME, capitalised
 from bot.domain.common.pasting import emails
 from bot.domain.common.text import clean_with_tabs, normalise_line
 from bot.domain.practices.extraction import courtesies, signatures
@@ -179,7 +179,7 @@ def _split_opening(text: str, *, is_email: bool = False) -> tuple[str, str]:
     if not (end or (greeting and is_email) or _is_salutation(text)):
         return "", text
     below = courtesies.without_wish(rest[end:].lstrip())
-    return greeting + rest[:end], courtesies.capitalised(below)
+    return greeting + rest[:end], capitalised(below)
 
 
 def _title_in(subject: str) -> str:
@@ -188,4 +188,4 @@ def _title_in(subject: str) -> str:
         return ""
     title = REPLY_PREFIX.sub("", subject).strip()
     generic = _GENERIC.match(title)
-    return courtesies.capitalised(title[generic.end() :]) if generic else title
+    return capitalised(title[generic.end() :]) if generic else title

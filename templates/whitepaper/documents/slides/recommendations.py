@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
+from bot.domain.common.capitals import capitalised
 from bot.domain.whitepaper import prose
 from bot.domain.whitepaper.automatic_text.highlights import whole_result
 from bot.domain.whitepaper.document import CaseBox, Document, PrintedRecommendation
@@ -68,7 +69,7 @@ def _overview_columns(paper: Document) -> Iterator[tuple[str, list[Paragraph]]]:
         for item in (*group.advice, *group.elsewhere):
             names = (
                 _whole_title(item),
-                _capitalised(item.recommendation.statement),
+                capitalised(item.recommendation.statement),
                 paper.numbering.apply(item.ref),
             )
             title = first_that_fits(
@@ -120,7 +121,7 @@ def _body(
 ) -> tuple[layouts.Layout, dict[str, list[Paragraph]]]:
     """Choose a layout: a long statement displaces the rationale, then the evidence."""
     advice = item.recommendation
-    statement = paragraphs(paper, words.full_stop(_capitalised(advice.statement)))
+    statement = paragraphs(paper, words.full_stop(capitalised(advice.statement)))
     reasons = labelled(paper, "Rationale", advice.rationale)
     dissent = labelled(paper, "Dissenting opinion", advice.dissent)
     # However little room there is, the slide must not suggest that all agreed.
@@ -167,12 +168,7 @@ def _evidence(
 def _whole_title(item: PrintedRecommendation) -> str:
     """Return the title, unless it is a statement that was cut off to make one."""
     title = item.recommendation.title
-    return "" if title.endswith("…") else _capitalised(title)
-
-
-def _capitalised(text: str) -> str:
-    is_plain_word = text.partition(" ")[0].islower()  # unlike eHealth
-    return wording.sentence_case(text) if is_plain_word else text
+    return "" if title.endswith("…") else capitalised(title)
 
 
 def _addressed(addressees: tuple[str, ...]) -> str:
