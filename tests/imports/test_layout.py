@@ -340,6 +340,21 @@ def test_line_that_wraps_before_a_name_is_joined(lines):
     assert paragraphs(column(lines, 110, 700)) == [" ".join(lines)]
 
 
+def test_indented_lines_are_not_measured_against_the_margin():
+    quote = ["People waited four months for a test in", "North Example."]
+    page = column(NOTES, 70, 700) + column(quote, 200, 600)
+
+    assert paragraphs(page) == [*NOTES, " ".join(quote)]
+
+
+def test_lines_of_a_slide_are_not_measured_against_the_margin():
+    data = pdf_with(column(AT_THE_MARGIN, 110, 400).encode())
+    slide = data.replace(b"595 842", b"842 595")
+
+    assert slide != data
+    assert read_text("a.pdf", slide) == " ".join(AT_THE_MARGIN)
+
+
 def test_lines_beside_another_column_are_not_measured_against_the_margin():
     left = ["People waited four months for a test in", "North Example."]
     right = ["Pharmacists now record the rhythm in", "South Sample."]

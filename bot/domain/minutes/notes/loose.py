@@ -158,7 +158,7 @@ def _task_in(match: re.Match[str], *, is_plural: bool) -> str:
     if match["label"] or (is_mentioned and starts_with_verb(task)):
         return task if _is_labelled_task(task) else ""
     verb, _, rest = task.partition(" ")
-    if is_plural == verb.endswith("s") or only_describes(match.string):
+    if is_plural == verb.endswith("s") or only_describes(task, match.string):
         return ""
     task = f"{without_third_person(verb)} {with_later_verbs_as_instructions(rest)}"
     return "" if mentions(f"^{vocabulary.NOT_A_TASK}", task) else task

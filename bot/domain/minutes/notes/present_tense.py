@@ -21,16 +21,18 @@ _ELSEWHERE = r"next|by|before|until|tomorrow|to|(?:for|with) the|in writing|\d+"
 _PERIOD = r"(?:\w+day|week|month|quarter|year|spring|summer|autumn|winter)"
 _HABIT = any_of(rf"""(?:every|each) {_PERIOD}, (?:once|twice) a {_PERIOD},
     on \w+days""")
-_STARTS_NOW = r"from|starting|in future|now"
+_STARTS_NOW = r"from|starting|in future|now|until"
+_CLAUSE_END = re.compile(r"[,;]| (?:because|if|that|where|whether|which|who) ")
 _BE = r"(?:['\u2019][sm]| is| am| are| be)(?: also| now)?"
 _FIRST_VERB = re.compile(r"(?:Be )?([A-Za-z]+ing)\b")
 _LATER_VERB = re.compile(r"(?<= and )[a-z]+ing(?= (?:the|an?|it|them|our|out|up)\b)")
 
 
-def only_describes(sentence: str) -> bool:
-    """Whether a sentence is like "Jo raises the issue" or "Jo posts every week"."""
-    is_talk = mentions(_TALK, sentence) and not mentions(_ELSEWHERE, sentence)
-    is_habit = mentions(_HABIT, sentence) and not mentions(_STARTS_NOW, sentence)
+def only_describes(predicate: str, sentence: str) -> bool:
+    """Whether a predicate is like "raises the issue" or "posts every week"."""
+    clause = _CLAUSE_END.split(predicate, maxsplit=1)[0]
+    is_talk = mentions(f"^{_TALK}", clause) and not mentions(_ELSEWHERE, clause)
+    is_habit = mentions(_HABIT, clause) and not mentions(_STARTS_NOW, sentence)
     return is_talk or is_habit
 
 

@@ -228,7 +228,7 @@ class ProseTaskCollector:
         if len(owners) != 1 or self._likelihood_of(sentence) is not Likelihood.LIKELY:
             return []
         is_talk = vocabulary.mentions(_TALK_OR_NEWS, sentence)
-        is_talk |= only_describes(sentence)
+        is_talk |= only_describes(sentence.partition(" ")[2], sentence)
         if is_talk or is_hedged(sentence) or prose.is_announcement(sentence):
             return []
         action = ProposedAction(

@@ -25,6 +25,7 @@ _POSTSCRIPT = re.compile(r"\W*(?:P\.?){1,2}S\b\W*")
 # Fewer words are a remark, and not a practice.
 MIN_WORDS = 25
 _MAX_LENGTH = 200
+_MAX_POSTSCRIPTS = 4
 
 
 def split_at_signature(text: str) -> tuple[str, str, str]:
@@ -41,7 +42,8 @@ def split_personal_postscripts(below: str, story: str) -> tuple[str, list[str]]:
     """Take the likes of "PS: Say hi to Piet!" out of the text below a signature."""
     kept = []
     personal = []
-    for paragraph in below.split("\n\n"):
+    # Each is compared with the whole story, so their number is limited.
+    for paragraph in below.split("\n\n", _MAX_POSTSCRIPTS):
         marker = _POSTSCRIPT.match(paragraph)
         if marker and is_courtesy(normalise_line(paragraph[marker.end() :]), story):
             personal.append(paragraph)
