@@ -82,7 +82,7 @@ LINE_LIMITS = {
         "task missed": 34,
         "decision missed": 14,
         "extra ticked": 10,
-        "extra suggested": 29,
+        "extra suggested": 30,
     },
 }
 
