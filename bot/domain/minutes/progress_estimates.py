@@ -29,6 +29,10 @@ from bot.domain.minutes.task_words import stems
 # The probabilities from which an outcome is suggested, and from which it is ticked.
 _BOUNDS = (0.7, 0.9)
 _BOUNDS_IF_RULES_AGREE = (0.15, 0.8)
+# From this, a report that the rules call done is more often about a first step.
+_DISPUTED = 0.5
+# "Flyer done" is the writer's verdict, while "The slides are done" may be about a part.
+_VERDICT = "(?<!is )(?<!are )done"
 _CLEAR_DEADLINE = 0.8
 _OUTCOMES = {
     "done": (Progress.PROBABLY_DONE, Progress.DONE),
@@ -45,9 +49,12 @@ def revised(
 ) -> Progress:
     """Return how a task stands, given the ``progress`` that the rules found."""
     is_changed = progress is Progress.OPEN and changes_plan(report, task)
-    if is_changed or progress in {Progress.DONE, Progress.DROPPED}:
+    if is_changed or progress is Progress.DROPPED:
         return progress
     chances = load_model("reports").predict(report_features(report, task, is_member))
+    if progress is Progress.DONE:
+        is_disputed = chances["open"] >= _DISPUTED and not mentions(_VERDICT, report)
+        return Progress.PROBABLY_DONE if is_disputed else progress
     supported = []
     for outcome, (probable, certain) in _OUTCOMES.items():
         likely, sure = _BOUNDS_IF_RULES_AGREE if progress is probable else _BOUNDS

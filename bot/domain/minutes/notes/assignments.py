@@ -2,6 +2,7 @@
 
 import re
 from calendar import month_name
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
 
@@ -29,13 +30,14 @@ _DEADLINE = "by|before|until|till|deadline|due"
 # A later month is as likely to be that of a past meeting.
 _MONTHS_AHEAD = 6
 _OWNER_AND_DATE = re.compile(
-    rf"(?: [\u2013-]|^(?!Next )\w+(?: \w+){{0,3}}:) {CAPITAL}[\w /&]{{1,40}}, "
-    r"(?:\d|end of )[^,]{1,20}$"
+    rf"(?: [\u2013-]|^(?!Next )\w+(?: \w+){{0,4}}:) (?:{CAPITAL}[\w /&]{{1,40}}|me), "
+    r"(?:(?:\d|end of |mid-)[^,]{1,20}|(?:(?:this|next) week|tomorrow|[A-Z]\w+day)\.?)$"
 )
 _ONLY_DEADLINE = re.compile(
     r"(?:(?:Deadline|Due(?: date| by)?)(?: for (?:all|both|everyone))?(?: is|:)?|By"
     r"|(?:(?:First d|D)rafts?|Texts?|All|Both) by) (.+?)\.?"
 )
+_SHARED_DEADLINE = re.compile(r"(?P<which>Both|All) (?:by|until|before) (?P<day>.+)")
 _DATE_IN_BRACKETS = re.compile(r"\(\d[^()]{1,20}\)\W*$")
 _HEDGE = f"{vocabulary.HEDGE}|can|could|would|(?<!the )(?<!in )may(?= [a-z])|not"
 _NO_TASK = "is|are|was|were|said|says|told|thinks"
@@ -138,6 +140,21 @@ def with_next_deadline(sentence: str, following: str, reader: ActionReader) -> s
     if deadline and reader.due(deadline[1]):
         return f"{sentence.removesuffix('.')} by {deadline[1]}"
     return sentence
+
+
+def with_shared_deadline(
+    tasks: Sequence[ProposedAction], sentence: str, reader: ActionReader
+) -> list[ProposedAction] | None:
+    """Give a paragraph's tasks the date of "Both by 3 May"; None for other words."""
+    shared = _SHARED_DEADLINE.fullmatch(sentence.removesuffix("."))
+    due = reader.due(shared["day"]) if shared else None
+    if not (shared and due and tasks):
+        return None
+    # After "Anna and Piet will send a photo", "both" are the people.
+    count = 1 if tasks[-1].owners[1:] else 2
+    start = -count if shared["which"] == "Both" else 0
+    dated = (replace(each, due=each.due or due) for each in tasks[start:])
+    return [*tasks[:start], *dated]
 
 
 def ends_with_owner_and_date(text: str) -> bool:

@@ -65,6 +65,7 @@ _NOT_FIRM = f"{vocabulary.HEDGE}|{signals.CHANGE}"
 # These are as often two colleagues or a guest as the meeting.
 _BY_OTHERS = "^(?:they|s?he)"
 _ONLY_SUGGESTED = f"{_BY_OTHERS}|{signals.CALLED_OFF}|tbc|to be confirmed"
+_MAY_BE_OURS = "(?:we|they|all) (?:agreed|decided)"
 _PRONOUN = "it|them|they|s?he"
 _OWN_ITEM = (
     f"{vocabulary.ACTION}|{vocabulary.DECISION}|{vote_words.PROPOSAL}|will"
@@ -249,7 +250,7 @@ class DecisionCollector:
             elif self._assembly.is_other_body(text) or mentions(
                 vote_words.DECIDED_LATER, text
             ):
-                self._offer(text)
+                self._offer_unless_unlikely(text)
             elif motions.introduces_resolutions(text):
                 self._has_lead_in = True
                 self._first_entry = None
@@ -535,8 +536,16 @@ class DecisionCollector:
                 decision = ProposedDecision(text=text, agenda_item=self._agenda_item)
                 self._clear.append(decision)
         elif is_likely or has_words or self._assembly.may_record(sentence):
-            previous = self._context[-1:] if assent.is_answer(sentence) else []
-            self._offer(_joined(*previous, sentence))
+            if assent.is_answer(sentence):
+                self._offer(_joined(*self._context[-1:], sentence))
+            else:
+                self._offer_unless_unlikely(sentence)
+
+    def _offer_unless_unlikely(self, sentence: str) -> None:
+        """Offer a sentence, unless it is news like "The ministry decided to wait"."""
+        is_unlikely = self._likelihood_of(sentence) is Likelihood.UNLIKELY
+        if not is_unlikely or mentions(_MAY_BE_OURS, sentence):
+            self._offer(sentence)
 
     def _likelihood_of(self, sentence: str) -> Likelihood:
         if not self._assembly.may_be_casual:

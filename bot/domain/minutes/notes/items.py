@@ -359,7 +359,7 @@ class ItemCollector:
             )
         is_owned = section in _ACTION_LISTS and action.owners
         is_report = section is NotesSection.ACTIONS and list_entries.is_report(
-            actions, line, self._reader.people
+            actions, line, self._reader.people, is_casual=self._assembly.may_be_casual
         )
         is_ongoing = is_report and prose.reports_ongoing_work(line.text)
         if (is_report and not is_ongoing) or (is_prose and not is_owned):

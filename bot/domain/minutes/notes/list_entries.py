@@ -20,11 +20,24 @@ from bot.domain.minutes.notes.models import (
     ProposedAction,
     ProposedDecision,
 )
-from bot.domain.minutes.notes.people import NameRecogniser, starts_with_verb
+from bot.domain.minutes.notes.people import (
+    NameRecogniser,
+    after_topic,
+    starts_with_verb,
+)
+from bot.domain.minutes.notes.phrases import any_of
 from bot.domain.minutes.notes.sections import NotesSection
+from bot.domain.minutes.notes.sentence_kinds import Likelihood, likelihood_of
+from bot.domain.minutes.notes.vocabulary import mentions
 
 _DECISION_NUMBER = re.compile(r"^D-?\d[\d./-]*:? ")
 _BEFORE_DEADLINE = f"{vocabulary.DUE}|by|before|until|for"
+# As the first word, a participle is an adjective: "Revised budget".
+_FINITE_VERB = rf"(?<= )(?:{signals.PAST}|is|are|was|were|ha(?:s|ve|d)|\w+n.t|not)"
+_IS_WORK = any_of(r"""should, must, need(?:s|ed)?, to be, (?:has|have) to, please,
+    and (?:\w+ )?will, job, to.do, yours, responsible, charge, (?:took|taken) on""")
+_NOUN_FIRST = re.compile(r"(?:Call|Contact|List|Report|Plan) (?:for|of|with) ")
+_BEFORE_OWNER = re.compile(r" \(| [-\u2013\u2014] |[:,] ")
 
 
 def entries_of(
@@ -46,17 +59,37 @@ def entries_of(
 
 
 def is_report(
-    actions: Sequence[ProposedAction], line: NotesLine, people: NameRecogniser
+    actions: Sequence[ProposedAction],
+    line: NotesLine,
+    people: NameRecogniser,
+    *,
+    is_casual: bool = False,
 ) -> bool:
-    """Whether an entry is like "Anna sent it", with no number, outcome or deadline."""
+    """Whether an entry is like "Anna sent it", with no number, outcome or deadline.
+
+    If the notes may be casual, the classifier is asked about any other statement.
+    """
     action, *others = actions
     has_status = (action.remark and not action.is_open) or line.checked is not None
-    has_deadline = action.due and vocabulary.mentions(_BEFORE_DEADLINE, line.text)
+    has_deadline = action.due and mentions(_BEFORE_DEADLINE, line.text)
     if others or action.number or has_status or has_deadline:
         return False
     if prose.reports_work(line.text, people):
         return True
+    if is_casual and _only_states(line.text, people):
+        return True
     return not action.owners and prose.reports_delay(line.text)
+
+
+def _only_states(text: str, people: NameRecogniser) -> bool:
+    """Whether an entry is like "Three offers came in", and gives no one any work."""
+    task = after_topic(text) or text
+    is_instruction = starts_with_verb(task) and not _NOUN_FIRST.match(task)
+    has_owner = people.is_person(_BEFORE_OWNER.split(text.rstrip(".)"))[-1])
+    if is_instruction or has_owner or prose.find_assignment(text, people):
+        return False
+    is_statement = mentions(_FINITE_VERB, text) and not mentions(_IS_WORK, text)
+    return is_statement and likelihood_of("task", text, people) is Likelihood.UNLIKELY
 
 
 def as_decision(line: NotesLine) -> ProposedDecision:

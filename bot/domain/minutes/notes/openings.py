@@ -10,6 +10,7 @@ from bot.domain.minutes.notes.models import MAX_ITEM_LENGTH
 from bot.domain.minutes.notes.people import NameRecogniser, starts_with_verb
 from bot.domain.minutes.notes.phrases import any_of
 from bot.domain.minutes.notes.prose import gives_work
+from bot.domain.minutes.notes.subjects import with_plain_subject
 
 _OWNER = rf"I|(?i:we all|all|every(?:one|body))|{CAPITALISED}"
 _WILL = r"(?: will|['\u2019]ll| is going to)"
@@ -62,6 +63,12 @@ _TIME_FIRST = re.compile(
     rf"(?P<owner>{_OWNER})(?P<task>(?: |{_WILL}).+?)"
     rf"(?P<rest>(?:[,;]|,? and)(?: then)? {_NEXT_CLAUSE}|[.!?]?)"
 )
+# German word order, as in "Jo writes by 3 May a summary".
+_TIME_BEFORE_OBJECT = re.compile(
+    rf"(?P<task>(?:{_OWNER})(?:{_WILL})? [a-z]+) (?:by|until|till) "
+    rf"(?P<time>(?:the )?(?i:{signals.DAY}\.?|\w+day|next (?:meeting|time))) "
+    r"(?P<object>(?:an?|the) [^,;.]+)\.?"
+)
 _NOT_AHEAD = "last|past|previous|yesterday|today(?! afternoon)|same"
 # "In January" is more likely last month than eleven months away.
 _MAX_NOTICE = timedelta(days=240)
@@ -82,7 +89,9 @@ def with_owner_first(sentence: str, reader: ActionReader) -> list[str]:
     sentence = _FROM_ALL.sub(r"All: \1\2", sentence)
     sentence = _COMING_TALK.sub(r"\1 will \g<verb>", sentence)
     return [
-        _without_lead_in(each, reader.people) or _with_time_last(each, reader)
+        _without_lead_in(each, reader.people)
+        or with_plain_subject(each, reader.people)
+        or _with_time_last(_with_object_first(each, reader), reader)
         for each in _steps(sentence, reader.people)
     ]
 
@@ -107,6 +116,14 @@ def _without_lead_in(sentence: str, people: NameRecogniser) -> str:
         return ""  # "My task is to finish it" goes on with an earlier task
     owner = match.groupdict().get("owner", people.author)
     return f"{owner} will {match['task']}." if people.are_members(owner) else ""
+
+
+def _with_object_first(sentence: str, reader: ActionReader) -> str:
+    """Reword "Jo writes by Friday a summary" as "Jo writes a summary by Friday"."""
+    match = _TIME_BEFORE_OBJECT.fullmatch(sentence)
+    if match is None or not _is_ahead(match["time"], reader):
+        return sentence
+    return f"{match['task']} {match['object']} by {match['time']}"
 
 
 def _with_time_last(sentence: str, reader: ActionReader) -> str:

@@ -43,12 +43,16 @@ _WITH_HELPER = re.compile(r"([^()]+?),? \(?(?:(?:together )?with|\+) ([^()]+)\)?
 _FIELD_END = re.compile(rf", (?!{CAPITAL})| [-\u2013(]| by | \d| (?i:asap)")
 SHORT_LABEL = re.compile(rf"(\w+(?: \w+){{0,2}})(?::| [-\u2013\u2014](?= {CAPITAL})) ")
 _THIRD_PERSON = re.compile(r"(?<=[^aeiou])ies$|(?:(?<=[cs]h)|(?<=ss)|(?<=[ox]))es$|s$")
-# Only its object tells the verb in "and notes the result" from a plural noun.
+_NEVER_NOUNS = "(?:ask|bring|come|get|give|make|put|send|take|tell|write)s"
+# Only what follows tells the verb in "and notes the result" from a plural noun.
+_AFTER_VERB = r"the|an?|it|them|us|hi[ms]|her|their|our|every\w+|back|out|if|whether"
 _LATER_VERB = re.compile(
-    r"(?:(?<=, )|(?<= and )|(?<= then ))[a-z]+s"
-    r"(?= (?:the|an?|it|them|us|his|her|their|our|every\w+)\b"
-    r"(?! (?:next )?(?:day|week|month)))"
+    rf"(?:(?<=, )|(?<= and )|(?<= then ))(?:{_NEVER_NOUNS}\b"
+    rf"|[a-z]+s(?= (?:{_AFTER_VERB})\b(?! (?:next )?(?:day|week|month))))"
 )
+_LATER_WILL = re.compile(r"(?<= and )will (?=(?:also |then )?(\w+))")
+# After one of these, a verb may have another subject.
+_OTHER_SUBJECT = re.compile(r"\b(?:who|what|which)\b")
 _MAX_NAME_WORDS = 5
 _WORD = re.compile(r"[\w-]+")
 _AUTHOR = frozenset({"i", "me", "my", "myself"})
@@ -322,13 +326,18 @@ def _as_instruction(task: str) -> str:
 
 
 def with_later_verbs_as_instructions(task: str) -> str:
-    """Turn the end of "draft it and sends it round" into "and send it round"."""
+    """Reword a task's "and sends it" or "and will send it" as "and send it"."""
 
     def base_form(verb: re.Match[str]) -> str:
         base = without_third_person(verb[0])
         return base if base in vocabulary.VERBS else verb[0]
 
-    return _LATER_VERB.sub(base_form, task)
+    def without_will(will: re.Match[str]) -> str:
+        return "" if starts_with_verb(will[1]) else will[0]
+
+    own = _OTHER_SUBJECT.split(task, maxsplit=1)[0]
+    reworded = _LATER_WILL.sub(without_will, _LATER_VERB.sub(base_form, own))
+    return reworded + task.removeprefix(own)
 
 
 def without_third_person(verb: str) -> str:

@@ -4,6 +4,10 @@ import re
 from dataclasses import replace
 
 from bot.domain.minutes.notes.models import ProposedAction
+from bot.domain.minutes.notes.people import (
+    starts_with_verb,
+    with_later_verbs_as_instructions,
+)
 from bot.domain.minutes.notes.phrases import any_of
 from bot.domain.minutes.notes.reported_tasks import base_form
 from bot.domain.minutes.notes.vocabulary import mentions
@@ -36,7 +40,15 @@ def only_describes(predicate: str, sentence: str) -> bool:
     return is_talk or is_habit
 
 
-def without_continuous(action: ProposedAction, sentence: str) -> ProposedAction:
+def as_instruction(action: ProposedAction, sentence: str) -> ProposedAction:
+    """Give all of a task's verbs their base form; it was read from the ``sentence``."""
+    action = _without_continuous(action, sentence)
+    if not (starts_with_verb(action.text) and mentions("and will", action.text)):
+        return action
+    return replace(action, text=with_later_verbs_as_instructions(action.text))
+
+
+def _without_continuous(action: ProposedAction, sentence: str) -> ProposedAction:
     """Reword "Booking the room" as "Book the room", if someone "is booking" it."""
     first = _FIRST_VERB.match(action.text)
     verb = base_form(first[1].lower()) if first else ""

@@ -1,7 +1,7 @@
 """Recognise decisions and commitments in ordinary sentences."""
 
 import re
-from calendar import month_name
+from calendar import day_name, month_name
 from collections.abc import Iterator
 from itertools import chain, pairwise
 
@@ -87,6 +87,10 @@ _UNDERTAKES = "(?:is (?:also )?going|volunteered|(?:has )?agreed|promised|undert
 _ASSIGNS = re.compile(
     rf"(?: (?:also )?(?:(?:{_UNDERTAKES} )?to|will|shall)|, please)"
     r" (?!(?:the|an?|all|my|our|be(?! \w+ing)|have been) )[a-z]"
+)
+_BY_AGENT = re.compile(
+    rf" will be (?:{vocabulary.PARTICIPLE}|drawn|done|taken)(?: up| out)? by "
+    rf"(?!{'|'.join([*month_name[1:], *day_name])})(?:{CAPITALISED}|me\b)"
 )
 _AFTER_TOPIC = re.compile(r"^|[:;,] (?:so |and )?| (?:[-\u2013\u2014→]|[-=]+>) ")
 _NOT_FIRM = f"{vocabulary.HEDGE}|if|unless|whether"
@@ -288,7 +292,7 @@ def is_announcement(sentence: str) -> bool:
     """Whether a sentence such as "Anna will be on holiday" only gives information."""
     text = fold_aligned(sentence[: 2 * _MAX_SUBJECT])
     verb = pattern(_COMMITS).search(text)
-    if verb is None or verb[0] == " to ":
+    if verb is None or verb[0] == " to " or _BY_AGENT.search(sentence):
         return False
     return bool(pattern(rf"{vocabulary.NOT_A_TASK}\b").match(text, verb.end()))
 

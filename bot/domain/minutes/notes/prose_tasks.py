@@ -21,6 +21,7 @@ from bot.domain.minutes.notes.assignments import (
     has_owner_and_deadline,
     is_hedged,
     with_next_deadline,
+    with_shared_deadline,
 )
 from bot.domain.minutes.notes.duplicates import keywords
 from bot.domain.minutes.notes.lines import NotesLine
@@ -37,7 +38,7 @@ from bot.domain.minutes.notes.people import (
     is_usual_topic,
     starts_with_verb,
 )
-from bot.domain.minutes.notes.present_tense import only_describes, without_continuous
+from bot.domain.minutes.notes.present_tense import as_instruction, only_describes
 from bot.domain.minutes.notes.pronouns import names_someone
 from bot.domain.minutes.notes.reported_tasks import reported_task
 from bot.domain.minutes.notes.sentence_kinds import Likelihood, likelihood_of
@@ -117,7 +118,12 @@ class ProseTaskCollector:
             for sentence in task_sentences(line.text, people)
             for reworded in with_owner_first(sentence, self._reader)
         ]
+        start = len(self._assigned)
         for before, sentence, after in _with_neighbours(sentences):
+            own = self._assigned[start:]
+            if dated := with_shared_deadline(own, sentence, self._reader):
+                self._assigned[start:] = dated
+                continue
             if vocabulary.mentions(_DECLINES, after) and self._reported_task(sentence):
                 continue
             topic = (
@@ -198,7 +204,7 @@ class ProseTaskCollector:
         for action in read_tasks(task, self._reader):
             is_new = self._reader.is_ahead(action) or not is_review
             firm = replace(action, selected=is_new and not action.is_done)
-            firm = without_continuous(firm, sentence)
+            firm = as_instruction(firm, sentence)
             self._assigned.append(_with_label(with_topic(firm, subject), label))
         return True
 
@@ -284,7 +290,9 @@ class ProseTaskCollector:
         action = actions[0]
         is_dated |= has_arrow and self._reader.is_ahead(action)
         is_task = starts_with_verb(action.text) or ends_with_owner_and_date(sentence)
-        has_deadline = is_dated or (is_task and action.due)
+        is_ours = any(map(self._reader.people.are_members, action.owners))
+        may_be_ours = is_ours or vocabulary.mentions("^s?he", written)
+        has_deadline = is_dated or (is_task and may_be_ours and action.due)
         likelihood = self._likelihood_of(written)
         if likelihood is Likelihood.UNLIKELY and not has_deadline:
             return [], []
@@ -296,9 +304,8 @@ class ProseTaskCollector:
             or self._assigned[MAX_ITEMS:]
         )
         has_subject = sentence == planned and bool(action.owners)
-        is_ours = any(map(self._reader.people.are_members, action.owners))
         is_likely = likelihood is Likelihood.LIKELY and is_ours
-        actions = [without_continuous(each, written) for each in actions]
+        actions = [as_instruction(each, written) for each in actions]
         # Any two of these signs will do.
         if sum((is_dated, is_task, has_subject, is_likely)) > 1 and not is_doubtful:
             return actions, []

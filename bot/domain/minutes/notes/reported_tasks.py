@@ -5,7 +5,7 @@ import re
 from bot.domain.common.capitals import CAPITALISED
 from bot.domain.group.owners import means_everyone
 from bot.domain.minutes.notes import signals, vocabulary
-from bot.domain.minutes.notes.people import NameRecogniser
+from bot.domain.minutes.notes.people import NameRecogniser, is_usual_topic
 from bot.domain.minutes.notes.vocabulary import mentions
 
 _OWNER = r"(?:[Tt]he )?(?P<owner>[\w-]+(?: (?:and )?[\w-]+)??)"
@@ -17,10 +17,10 @@ _AGREED = (
     rf"(?:(?:will|would|should) |(?=(?!clusters|members)[a-z]+s )){_TASK}"
 )
 _PASSIVE = (
-    r"[Tt]he (?P<object>\w+(?: \w+){,3}?) (?:will|must|(?:is|are|has|have) to) be "
+    r"(?P<object>[\w-]+(?: [\w-]+){,7}?) (?:will|must|(?:(?:is|are|has|have) )?to) be "
     r"(?P<verb>[a-z]+)"
 )
-_NAMES = rf"(?P<owner>{CAPITALISED}(?: (?:and )?{CAPITALISED})?)"
+_NAMES = rf"(?P<owner>{CAPITALISED}(?: (?:and )?{CAPITALISED})?|me\b)"
 # With another verb, such as "use", this would describe what they all do anyway.
 _FOR_ALL = (
     r"(?:The )?(?P<owner>(?:(?:All|Each|Every) )?(?i:cluster|member)s?"
@@ -48,6 +48,7 @@ _WORDINGS = tuple(
     )
 )
 _WE_ALL = re.compile("^We (will|should|must) all(?= )")
+_ARTICLES = ("the", "a", "an", "our")
 _INSIDERS = ("i", "we", "the chair")
 _ALL = ("clusters", "members", "we all", "we each", "each of us", "all of us")
 _NO_TASK = (
@@ -70,7 +71,7 @@ def reported_task(sentence: str, people: NameRecogniser) -> str:
     if match is None or not instruction or _is_from_outside(match, people):
         return ""
     task = instruction + match["rest"]
-    owner = match["owner"]
+    owner = people.with_own_name(match["owner"])
     if mentions(_NO_TASK, task):
         return ""
     if means_everyone(owner) or owner.lower() in _ALL:
@@ -81,10 +82,19 @@ def reported_task(sentence: str, people: NameRecogniser) -> str:
 def _instruction(match: re.Match[str]) -> str:
     """Return a task's verb if it is a known one, and any subject of the passive."""
     verb = base_form(match["verb"])
-    subject = match.groupdict().get("object")
+    if "object" not in match.groupdict():
+        return verb
+    subject = _as_object(match["object"])
     if subject and match["verb"] == "ready":
-        return f"have the {subject} ready"
-    return f"{verb} the {subject}" if verb and subject else verb
+        return f"have {subject} ready"
+    return f"{verb} {subject}" if verb and subject else ""
+
+
+def _as_object(subject: str) -> str:
+    """Return a subject in lower case, or nothing if it may begin with a name."""
+    first = subject.partition(" ")[0].lower()
+    is_common = first in _ARTICLES or is_usual_topic(first)
+    return first + subject[len(first) :] if is_common else ""
 
 
 def _is_from_outside(match: re.Match[str], people: NameRecogniser) -> bool:

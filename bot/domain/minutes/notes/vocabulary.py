@@ -360,7 +360,10 @@ ELECTED_OFFICE = "(?:the |our )?(?:vice|(?:co-?)?chair|editor|secretary)"
 # What follows "will" in a sentence that gives no one anything to do.
 NOT_A_TASK = _any(f"""{_ADVERB}(?:be(?! responsible| in charge|
     (?!travell?ing|leaving|retiring|missing)[a-z]+ing)|not|no longer|miss|retire),
-    (?:take|go on|have) (?:a |some |annual |parental )?(?:leave|holidays?|vacation),
+    (?:take|go on|have|make|start)(?: a| some| annual| parental)?
+    (?:leave|holidays?|vacation|sabbatical)(?! calendar| list| plan),
+    move house, go (?:ski|hik|sail|camp)ing,
+    turn [2-9][05](?= next| in| on| this|[.]?$),
     change (?:jobs?|employers?), start (?:a|his|her) new job, step down, become(?! the),
     (?:go on|return from) (?:[a-z]+ )?leave, continue (?:working|to work) on,
     leave (?:the|us|her|his), chair(?=[.]?$),

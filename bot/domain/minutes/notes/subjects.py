@@ -1,0 +1,59 @@
+"""Reword the roundabout ways of saying who has a task as "Anna will…"."""
+
+import re
+
+from bot.domain.common.capitals import CAPITALISED
+from bot.domain.minutes.notes import signals, vocabulary
+from bot.domain.minutes.notes.people import NameRecogniser
+from bot.domain.minutes.notes.phrases import any_of
+from bot.domain.minutes.notes.reported_tasks import base_form
+
+_TASK = r"(?P<verb>[a-z]+)(?P<rest> .+?)[.?!]?"
+_NAME = rf"(?P<owner>{CAPITALISED})"
+_OTHER = rf"(?P<other>{CAPITALISED}|I|me)"
+_WITH = "(?:together with|with (?:the )?help (?:from|of))"
+_FUTURE = "(?:will|(?:is|are) (?:going )?to)"
+_EACH_OF_US = rf"(?:each(?: one)?|all(?: (?:{vocabulary.FEW}))?) of us"
+_YOU_ALL = "(?:every(?:one|body)|(?:each|all) of you)"
+# Without a deadline, "each of us runs a cluster" only describes the group.
+_IS_DATED = r"(?=.* (?:(?:by|before|until|till) (?:\d|the end|\w+day)|next week))"
+_FOR_ALL = any_of(rf"""{_EACH_OF_US} (?:{_FUTURE}|shall), {_EACH_OF_US}{_IS_DATED},
+    (?:members|clusters|we) will each,
+    (?:could|would|can) you (?:each|both)(?: please)?,
+    please,? (?:could|would|can) (?:{_YOU_ALL}|you (?:all|each|both)),
+    (?:I|we) (?:kindly )?ask {_YOU_ALL} to""")
+_WORDINGS = tuple(
+    re.compile(rf"(?:[^:]{{1,60}}: )?{wording}")
+    for wording in (
+        rf"(?i:{_FOR_ALL}) {_TASK}",
+        rf"{_NAME} and {_OTHER} are (?:going )?to {_TASK}",
+        rf"{_NAME},? {_WITH} {_OTHER},? (?:{_FUTURE} |(?=[a-z]+s )){_TASK}",
+        rf"{_NAME} sa(?:ys|id) s?he(?:['\u2019]ll| will| can{_IS_DATED}) {_TASK}",
+        rf"{_NAME} (?:has )?(?:very )?kindly (?:agreed|offered) to (?!be ){_TASK}",
+        rf"{_NAME} (?:has taken|takes|took) on (?=[a-z]+ing (?:the|an?) ){_TASK}",
+    )
+)
+
+
+def with_plain_subject(sentence: str, people: NameRecogniser) -> str:
+    """Reword "Jo says she'll book a room" as "Jo will book a room"; else return ""."""
+    match = next(filter(None, (each.fullmatch(sentence) for each in _WORDINGS)), None)
+    verb = _instruction(match["verb"]) if match else ""
+    if match is None or not verb:
+        return ""
+    parts = match.groupdict()
+    names = (parts.get("owner", "All"), parts.get("other"))
+    owners = " and ".join(_name(each, people) for each in names if each)
+    is_known = people.are_members(owners)
+    return f"{owners} will {verb}{match['rest']}." if is_known else ""
+
+
+def _instruction(word: str) -> str:
+    """Return a verb's base form, or nothing if it is past or can't be told."""
+    if vocabulary.mentions(signals.PAST, word):
+        return ""
+    return base_form(word) or ("" if word.endswith(("s", "ing")) else word)
+
+
+def _name(word: str, people: NameRecogniser) -> str:
+    return people.author if word in {"I", "me"} else word
