@@ -30,7 +30,7 @@ from bot.domain.minutes.task_words import stems
 _BOUNDS = (0.7, 0.9)
 _BOUNDS_IF_RULES_AGREE = (0.15, 0.8)
 # From this, a report that the rules call done is more often about a first step.
-_DISPUTED = 0.5
+_DISPUTED = 0.7
 # "Flyer done" is the writer's verdict, while "The slides are done" may be about a part.
 _VERDICT = "(?<!is )(?<!are )done"
 _CLEAR_DEADLINE = 0.8

@@ -6,11 +6,13 @@ from itertools import takewhile
 
 from bot.domain.minutes.drafts import NotesItem
 from bot.domain.minutes.notes.vocabulary import mentions
+from bot.domain.minutes.report_clauses import is_qualified
 from bot.domain.minutes.report_items import verb_of
 from bot.domain.minutes.report_passages import Passage, Sentence
 from bot.domain.minutes.task_results import FINISHED, states_result
 from bot.domain.minutes.task_words import (
     main_stems,
+    names_object,
     names_other_part,
     names_task,
     overlaps,
@@ -28,7 +30,8 @@ _ENOUGH = 2
 # An action's number or full title outranks any other evidence.
 _CITED = 100
 _AS_NOUN = (
-    r"the {stem}(?:\w+n|is|\w*ing(?! \w))|{stem}\w*ions?|^{stem}\w*ing (?:by|is|was)"
+    r"the {stem}(?:\w+n|is|\w*ing(?! (?!any ?more|now)\w))"
+    r"|{stem}\w*ions?|^{stem}\w*ing (?:by|is|was)"
     r"|^(?:the|both|all) {stem}\w* (?:is|are|was|were)"
 )
 _LABEL = re.compile(r"(\w+(?: \w+){1,3}): ")
@@ -123,4 +126,6 @@ def _has_other_topic(passage: Passage, action: NotesItem) -> bool:
         return False
     subject = _SUBJECT.match(first.text, label.end())
     named = stems(f"{label[1]} {subject[1] if subject else ''}")
-    return named.isdisjoint(task)
+    remark = first.text[label.end() :]
+    is_wider_topic = names_object(remark, action.outcome.text)
+    return named.isdisjoint(task) and (is_qualified(first.text) or not is_wider_topic)

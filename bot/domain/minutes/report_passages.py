@@ -20,6 +20,11 @@ from bot.domain.minutes.notes.prose import (
 )
 from bot.domain.minutes.notes.round_table import split_after_result
 from bot.domain.minutes.notes.vocabulary import FEW, mentions
+from bot.domain.minutes.report_clauses import (
+    clauses_by_action,
+    distinctive_stems,
+    is_conditional,
+)
 from bot.domain.minutes.report_items import (
     has_continuation,
     is_mere_guess,
@@ -101,12 +106,13 @@ def read_passages(
     reads_numbers: bool,
 ) -> list[Passage]:
     """Return the runs of sentences that may say how one of the actions stands."""
-    lines = report_lines(text, [action.outcome.text for action in actions], key_of)
+    tasks = [action.outcome.text for action in actions]
+    lines = report_lines(text, tasks, key_of)
     numbers = {number for action in actions for number in action.numbers}
     cite = partial(_with_citations, actions=actions, reads_numbers=reads_numbers)
     read = (
         [_with_handover(each, actions, key_of) for each in line]
-        for line in _read_lines(lines, items, key_of)
+        for line in _read_lines(lines, items, distinctive_stems(tasks), key_of)
     )
     sentences = (
         [cite(_unless_linked(each, numbers)) for each in _with_promises(line, actions)]
@@ -189,7 +195,10 @@ def _is_other_task(item: NotesItem, action: NotesItem) -> bool:
 
 
 def _read_lines(
-    texts: Iterable[str], items: Sequence[NotesItem], key_of: Callable[[str], str]
+    texts: Iterable[str],
+    items: Sequence[NotesItem],
+    names: Sequence[set[str]],
+    key_of: Callable[[str], str],
 ) -> Iterator[list[Sentence]]:
     # Only the start of a text is stemmed, so a paragraph is taken by its sentences.
     lines = {
@@ -199,7 +208,12 @@ def _read_lines(
     sources = [_source_of(item, lines) for item in items]
     for line in lines:
         own = [item for item, each in zip(items, sources, strict=True) if each == line]
-        clauses = [c for each in split_statements(line) for c in _clauses_of(each)]
+        clauses = [
+            clause
+            for sentence in split_statements(line)
+            for part in clauses_by_action(sentence, names)
+            for clause in _clauses_of(part)
+        ]
         yield [
             _read_sentence(each, _without_tasks_of(clauses, each, own), key_of)
             for each in clauses
@@ -226,7 +240,8 @@ def _clauses_of(sentence: str) -> list[str]:
         p for each in _NEXT_NUMBER.split(sentence) for p in split_after_result(each)
     )
     clauses = [clause for part in parts for clause in _NEXT_SUBJECT.split(part)]
-    return clauses if all(map(states_progress, clauses)) else [sentence]
+    are_separate = all(map(states_progress, clauses)) and not is_conditional(sentence)
+    return clauses if are_separate else [sentence]
 
 
 def _source_of(item: NotesItem, lines: dict[str, set[str]]) -> str:

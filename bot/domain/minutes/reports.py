@@ -31,7 +31,7 @@ from bot.domain.minutes.task_words import is_subject_of, stems
 _APPROVED = "approved|adopted|accepted|confirmed|agreed|ok"
 _WHICH_MINUTES = re.compile(rf"(?i)\b(?:M-\d+|{'|'.join(month_abbr[1:])})")
 # With one of these, a sentence may add a reservation to the one before it.
-_QUALIFIES = "it|them|this|rest|but|however|only|except"
+_QUALIFIES = "it|them|this|rest|^but|however|only|except"
 _NEW_NEED = "^we (?:still |also |now )?need an?"
 # With less than this, a sentence may well be about something else.
 _CONVINCING = 3
@@ -114,9 +114,8 @@ def find_reports(
     starts = [passage[0] for _, passage in found]
     for action, (first, *rest) in found:
         own = [first, *takewhile(lambda each: each not in starts, rest)]
-        own = _without_next_topic(_before_next_task(own, action), action)
         is_ambiguous = not _is_meant(action, first, rivals=starts.count(first) - 1)
-        report = _report(action, own, key_of)
+        report = _own_report(action, _before_next_task(own, action), key_of)
         yield (
             replace(report, progress=Progress.UNCLEAR, is_cited=False)
             if is_ambiguous
@@ -137,6 +136,16 @@ def _is_meant(action: NotesItem, sentence: Sentence, *, rivals: int) -> bool:
     if several is None or (several["both"] and rivals > 1):
         return False
     return is_subject_of(several["subject"], action.outcome.text)
+
+
+def _own_report(
+    action: NotesItem, passage: Passage, key_of: Callable[[str], str]
+) -> Report:
+    """Return a report, which ends at the next topic if its action is finished."""
+    related = _without_next_topic(passage, action)
+    report = _report(action, related, key_of)
+    is_whole = report.progress is Progress.DONE or len(related) == len(passage)
+    return report if is_whole else _report(action, passage, key_of)
 
 
 def _report(
@@ -223,11 +232,9 @@ def _before_next_task(passage: Passage, action: NotesItem) -> Passage:
 
 
 def _without_next_topic(passage: Passage, action: NotesItem) -> list[Sentence]:
-    """End the report of a finished action where it turns to other work."""
+    """End a report where it turns to other people's work."""
     first, *rest = passage
     task = action.outcome.text
-    if not rest or progress_of(first.text, task, is_listed=False) is not Progress.DONE:
-        return [*passage]
     # The empty key stands for a capitalised word that names no member.
     involved = {"", *first.people, *action.outcome.owners}
 

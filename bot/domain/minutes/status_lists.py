@@ -16,7 +16,7 @@ from bot.domain.minutes.notes.sections import section_of
 from bot.domain.minutes.notes.statuses import STATE
 from bot.domain.minutes.notes.vocabulary import mentions
 from bot.domain.minutes.summaries import is_summary
-from bot.domain.minutes.task_words import is_subject_of, overlaps, stems
+from bot.domain.minutes.task_words import is_subject_of, names_object, overlaps, stems
 
 _STATUS = (
     rf"(?!new)(?:still |already )?(?:{STATE}|{signals.CALLED_OFF}|late|delayed)"
@@ -48,6 +48,7 @@ _ROW_NUMBER = re.compile(r"(?:A-)?[\d.]+")
 _NOUN = re.compile(r"(?i)\b(?:the|an?|our) (\w+)")
 _PRONOUN_AS_OBJECT = re.compile(rf"\w+ (?:\w+ ){{0,2}}{signals.PAST} (?:it|them)\b")
 _MAX_POINTS = 20
+_TOPIC_AND_NOTES = 2
 _NO_LINE = NotesLine(text="")
 
 
@@ -71,7 +72,7 @@ def report_lines(
         if _ends_list(line, previous) and not is_first_entry:
             status = ""
         if line.cells:
-            yield from _row_report(line.cells)
+            yield from _row_report(line.cells, titles)
         elif _is_ticked(line, titles):
             yield _with_status(line.text.rstrip(f"✓{EDGES}"), "done")
         elif status:
@@ -290,7 +291,7 @@ def _entries(sentence: str, following: str) -> list[str]:
     return [_with_status(entry, label) for entry in _NEXT_ENTRY.split(entries)]
 
 
-def _row_report(cells: Sequence[str]) -> Iterator[str]:
+def _row_report(cells: Sequence[str], titles: Sequence[str]) -> Iterator[str]:
     """Yield a row that says how its subject stands."""
     written = [each for each in cells if each and not _ROW_NUMBER.fullmatch(each)]
     is_header = len(tables.read_header(cells)) > 1
@@ -299,4 +300,12 @@ def _row_report(cells: Sequence[str]) -> Iterator[str]:
         end = statuses[0] + 1
         # A later cell may have the next task, with a date of its own.
         later = filterfalse(starts_with_verb, written[end:])
-        yield " - ".join([*written[:end], *later])
+        # The cell beside a topic such as "Follow-up" may name the action itself.
+        is_whole = end == _TOPIC_AND_NOTES and _has_own_subject(*written[:end], titles)
+        yield " - ".join([*written[1 if is_whole else 0 : end], *later])
+
+
+def _has_own_subject(topic: str, notes: str, titles: Sequence[str]) -> bool:
+    """Whether notes name an open action, and their topic names none."""
+    is_named = any(names_object(notes, title) for title in titles)
+    return is_named and all(stems(topic).isdisjoint(stems(each)) for each in titles)

@@ -13,6 +13,8 @@ _ASKS_FOR = re.compile(r"Ask (?:the )?\w+ for ")
 _OBJECT_IN_BRACKETS = re.compile(r"^(\w+) (?:it|them|him|her)\b.* \(([^()]+)\)$")
 _PRONOUNS = frozenset({"him", "them"})
 _PLURAL_OF_Y = re.compile(r"(?<=\w{2}[^aeiou])ies\b")
+# The second p of "mapping".
+_DOUBLED = re.compile(r"(?<=([gmnp]))\1(?=ing\b)")
 # These words don't have the stem of the one that they stand for.
 _VARIANTS = {
     "application": "applying",
@@ -50,7 +52,7 @@ _NO_NAME = (
 def stems(text: str) -> set[str]:
     """Return the stems by which a report is compared with a task."""
     # Otherwise "cost" and "costs" differ, as a final t counts as a German ending.
-    words = keywords(_PLURAL_OF_Y.sub("y", spelled_out(text)))
+    words = keywords(_DOUBLED.sub("", _PLURAL_OF_Y.sub("y", spelled_out(text))))
     return {word.removesuffix("t") for word in words - _PRONOUNS}
 
 
@@ -71,6 +73,12 @@ def main_stems(task: str) -> set[str]:
 def object_stems(task: str) -> set[str]:
     """Return the stems of a task's object."""
     return main_stems(task) - stems(task.partition(" ")[0])
+
+
+def names_object(text: str, task: str) -> bool:
+    """Whether a text has all the words of a task's object."""
+    wanted = object_stems(task)
+    return bool(wanted) and wanted <= stems(text)
 
 
 def names_task(phrase: str, task: str) -> bool:

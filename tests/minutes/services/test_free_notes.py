@@ -52,7 +52,7 @@ LIMITS = {
 }
 LIMITS_AS_TICKED = {
     "whole meeting": 64,
-    "done": 36,
+    "done": 38,
     "task": 34,
     "new date": 17,
     "decision": 16,

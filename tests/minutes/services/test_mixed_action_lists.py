@@ -65,6 +65,7 @@ def test_remark_is_no_task(database, remark):
         "Anna took on the transcripts",
         "Anna has the form ready by 25 February",
         "Member interviews",
+        "Some links are dead. Anna repairs them",
     ],
 )
 def test_task_in_similar_words_stays(database, entry):
@@ -102,3 +103,67 @@ def test_report_on_a_step_does_not_tick_the_action(database, heading, task, repo
     group = with_open(database, f"{task} | Zora")
 
     assert f"Done: {task}" not in offers(group, listed(report, heading))
+
+
+@pytest.mark.parametrize("heading", ["Actions:", "Decisions and actions:"])
+@pytest.mark.parametrize(
+    ("entry", "task"),
+    [
+        ("Anna traces the founding members", "Anna: Trace the founding members"),
+        ("Anna has taken on finding the jury", "Anna: Find the jury"),
+        ("i'll look for a free alternative", "Zora: Look for a free alternative"),
+        ("I'm setting up a design library", "Zora: Set up a design library"),
+        ("For the next time everyone brings one example", "*: Bring one example"),
+        (
+            "Anna, with help from Piet, will write a benchmark",
+            "Anna+Piet: Write a benchmark",
+        ),
+        (
+            "Slide template: Anna will update it",
+            "Anna: Slide template: Anna will update it",
+        ),
+    ],
+)
+def test_entry_reads_as_an_instruction_unless_words_would_be_lost(
+    database, heading, entry, task
+):
+    group = with_open(database, "Write the foreword | Zora")
+
+    assert offers(group, listed(entry, heading)) == [task, LUNCH]
+
+
+@pytest.mark.parametrize(
+    ("entry", "tasks"),
+    [
+        ("Anna will draft the budget by 3 March", ["Anna: Draft the budget 3/3"]),
+        ("Anna drafts the budget by 3 March", ["Anna: Draft the budget 3/3"]),
+        ("Anna will represent us in Brussels", []),
+        ("Anna will be the chair until 31 December", []),
+        ("Members must register by 3 March", []),
+    ],
+)
+def test_decision_that_gives_a_member_a_deadline_is_a_task_too(database, entry, tasks):
+    group = with_open(database, "Write the foreword | Zora")
+
+    found = offers(group, f"Decisions:\n- {entry}")
+
+    assert found == [f"Decision: {entry}", *tasks]
+
+
+@pytest.mark.parametrize(
+    ("remark", "decisions"),
+    [
+        (
+            "We decided to publish the paper in English only.",
+            ["Decision: We decided to publish the paper in English only"],
+        ),
+        ("We decided to drop it.", []),
+        ("We agreed to move it to 3 March.", []),
+    ],
+)
+def test_decision_in_a_review_is_offered(database, remark, decisions):
+    group = with_open(database, "Write the foreword | Zora")
+
+    found = offers(group, f"Old actions\n- The foreword is late. {remark}")
+
+    assert [each for each in ticked_or_not(found) if "Decision" in each] == decisions

@@ -33,6 +33,12 @@ def group(database):
         "Anna posts twice a week.",
         "Anna checks the portal on Mondays.",
         "Anna is getting married in September.",
+        "Anna uses a checklist from the Danish agency.",
+        "Anna runs a cluster in Lyon.",
+        "Anna leads the telehealth unit of a hospital.",
+        "Anna runs a yearly drill with her members.",
+        "Anna teaches a course on regulation.",
+        "Anna speaks French.",
     ],
 )
 def test_talk_or_habit_is_no_task(group, text):
@@ -47,6 +53,10 @@ def test_talk_or_habit_is_no_task(group, text):
         ("Anna summarises the discussion for the board.", "Summarise the discussion"),
         ("Anna raises the question with the board.", "Raise the question"),
         ("Anna introduces the new colleague to Piet.", "Introduce the new colleague"),
+        ("Anna runs a poll on the date.", "Run a poll"),
+        ("Anna leads the writing team.", "Lead the writing team"),
+        ("Anna uses the new template for the next report.", "Use the new template"),
+        ("Anna speaks to the French cluster.", "Speak to the French cluster"),
         ("Anna finds a cheaper hotel.", "Find a cheaper hotel"),
         ("Anna calls the hotel a second time.", "Call the hotel"),
         ("Anna sends the reminder every month from March.", "Send the reminder"),

@@ -188,8 +188,8 @@ def test_deadline_before_the_object_is_read(group, text, task):
             "*: Name two hospitals 1/3",
         ),
         (
-            "All three of us will rank the priorities by 1 March.",
-            "*: Rank the priorities 1/3",
+            "All three of us will review the priorities by 1 March.",
+            "*: Review the priorities 1/3",
         ),
         (
             "Each cluster is to supply a letter of commitment by 1 March.",
@@ -237,7 +237,7 @@ def test_task_for_all_is_found(group, text, task):
         ),
         ("Anna has taken on finding the jury.", "Anna: Find the jury"),
         ("Piet kindly agreed to edit the recording.", "Piet: Edit the recording"),
-        ("Anna has very kindly offered to host the visit.", "Anna: Host the visit"),
+        ("Anna has very kindly offered to plan the visit.", "Anna: Plan the visit"),
     ],
 )
 def test_owner_is_found_in_other_wordings(group, text, task):
@@ -253,8 +253,27 @@ def test_owner_is_found_in_other_wordings(group, text, task):
         "Each of us runs a cluster.",
         "Each of us received the letter by 1 February.",
         "Anna together with Piet presented the results.",
-        "Will it work by March?",
+        "Anna and I are going to the fair.",
+        "Anna kindly agreed to the change.",
+        "Anna together with Piet attends the fair.",
+        "Could you both hear me?",
+        "All of us are to blame.",
     ],
 )
 def test_similar_wording_without_a_task_is_not_offered(group, text):
     assert offers(group, text) == []
+
+
+@pytest.mark.parametrize(
+    "before", ["The fee was discussed at length; ", "The fee was too high, so "]
+)
+@pytest.mark.parametrize(
+    ("text", "task"),
+    [
+        ("Anna clarifies the interpreter costs", "Anna: Clarify the interpreter costs"),
+        ("Anna gets the signatures", "Anna: Get the signatures"),
+        ("Piet organises a briefing", "Piet: Organise a briefing"),
+    ],
+)
+def test_remark_before_a_task_does_not_hide_it(group, before, text, task):
+    assert ticked_or_not(offers(group, before + text)) == [task]

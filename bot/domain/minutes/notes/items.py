@@ -346,7 +346,10 @@ class ItemCollector:
             self._subheading = (line, owners)
             self._item = None
             return
-        actions = self._reader.read_all(line.text)
+        read = (
+            self._reader.read_all if self._is_review else self._prose_tasks.read_entry
+        )
+        actions = read(line.text)
         action = actions[0]
         is_task = bool(action.owners) or starts_with_verb(line.text)
         if self._subheading and not action.owners and (line.is_bullet or is_task):
@@ -386,6 +389,11 @@ class ItemCollector:
                 self._collect(
                     with_topic(replace(entry, selected=is_new), line.topic), line
                 )
+            self._add_decisions_in_review(line)
+
+    def _add_decisions_in_review(self, line: NotesLine) -> None:
+        if self._is_review and self._assembly.may_be_casual:
+            self._add_prose(list_entries.decisions_in_report(line.text))
 
     def _add_row(self, line: NotesLine) -> None:
         if self._starts_table(line):

@@ -36,6 +36,8 @@ _BEFORE_DEADLINE = f"{vocabulary.DUE}|by|before|until|for"
 _FINITE_VERB = rf"(?<= )(?:{signals.PAST}|is|are|was|were|ha(?:s|ve|d)|\w+n.t|not)"
 _IS_WORK = any_of(r"""should, must, need(?:s|ed)?, to be, (?:has|have) to, please,
     and (?:\w+ )?will, job, to.do, yours, responsible, charge, (?:took|taken) on""")
+_ABOUT_ACTION = any_of(f"""{signals.CHANGE}, {signals.CALLED_OFF},
+    {signals.DECIDED_AGAINST}, {signals.DAY}, {vocabulary.DONE}, it, this""")
 _NOUN_FIRST = re.compile(r"(?:Call|Contact|List|Report|Plan) (?:for|of|with) ")
 _BEFORE_OWNER = re.compile(r" \(| [-\u2013\u2014] |[:,] ")
 
@@ -89,7 +91,20 @@ def _only_states(text: str, people: NameRecogniser) -> bool:
     if is_instruction or has_owner or prose.find_assignment(text, people):
         return False
     is_statement = mentions(_FINITE_VERB, text) and not mentions(_IS_WORK, text)
-    return is_statement and likelihood_of("task", text, people) is Likelihood.UNLIKELY
+    about_members = filter(people.named_in, prose.split_statements(text))
+    return is_statement and all(
+        likelihood_of("task", each, people) is Likelihood.UNLIKELY
+        for each in (text, *about_members)
+    )
+
+
+def decisions_in_report(text: str) -> str:
+    """Return the sentences that decide more than what becomes of the action."""
+    return " ".join(
+        sentence
+        for sentence in prose.split_statements(text)
+        if prose.is_clear_decision(sentence) and not mentions(_ABOUT_ACTION, sentence)
+    )
 
 
 def as_decision(line: NotesLine) -> ProposedDecision:

@@ -20,8 +20,16 @@ _TALK = any_of(rf"""questions the, critici[sz]es, describes, opens the (?:call|m
     introduces (?:(?:him|her)self|the new \w+), summari[sz]es the (?:debate|discussion),
     asks? (?:my|him|her)self,
     calls (?:the|this) (?:\w+ ){{1,3}}an? (?:disaster|mistake|success|step \w+)""")
+_WORKPLACE = "cluster|clinic|company|department|hospital|lab|start-up|unit"
+_BACKGROUND = any_of(rf"""uses, teaches, speaks (?!to|with|at|about|on)\w+,
+    (?:runs|leads|heads|manages) (?:an?|the)(?: \w+)?
+    (?:{_WORKPLACE})(?! \w+ing| visit),
+    runs an? (?:yearly|annual|monthly|weekly)""")
+# Anywhere in a sentence that no rule can read, these show talk or private news.
+_TALK_OR_NEWS = "presents|shows|explains|reports|(?:new|changes) jobs?"
 # Any of these puts the talk after the meeting.
-_ELSEWHERE = r"next|by|before|until|tomorrow|to|(?:for|with) the|in writing|\d+"
+_AHEAD = "next|by|before|until|tomorrow"
+_ELSEWHERE = rf"{_AHEAD}|to|(?:for|with) the|in writing|\d+"
 _PERIOD = r"(?:\w+day|week|month|quarter|year|spring|summer|autumn|winter)"
 _HABIT = any_of(rf"""(?:every|each) {_PERIOD}, (?:once|twice) a {_PERIOD},
     on \w+days""")
@@ -33,11 +41,18 @@ _LATER_VERB = re.compile(r"(?<= and )[a-z]+ing(?= (?:the|an?|it|them|our|out|up)
 
 
 def only_describes(predicate: str, sentence: str) -> bool:
-    """Whether a predicate is like "raises the issue" or "posts every week"."""
+    """Whether a predicate is like "raises the issue", "uses it" or "posts weekly"."""
     clause = _CLAUSE_END.split(predicate, maxsplit=1)[0]
     is_talk = mentions(f"^{_TALK}", clause) and not mentions(_ELSEWHERE, clause)
+    is_background = mentions(f"^{_BACKGROUND}", clause) and not mentions(_AHEAD, clause)
     is_habit = mentions(_HABIT, clause) and not mentions(_STARTS_NOW, sentence)
-    return is_talk or is_habit
+    return is_talk or is_background or is_habit
+
+
+def may_only_describe(sentence: str) -> bool:
+    """Whether a sentence whose verb is unknown may be talk, a habit or private news."""
+    predicate = sentence.partition(" ")[2]
+    return mentions(_TALK_OR_NEWS, sentence) or only_describes(predicate, sentence)
 
 
 def as_instruction(action: ProposedAction, sentence: str) -> ProposedAction:

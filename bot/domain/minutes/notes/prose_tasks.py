@@ -38,7 +38,7 @@ from bot.domain.minutes.notes.people import (
     is_usual_topic,
     starts_with_verb,
 )
-from bot.domain.minutes.notes.present_tense import as_instruction, only_describes
+from bot.domain.minutes.notes.present_tense import as_instruction, may_only_describe
 from bot.domain.minutes.notes.pronouns import names_someone
 from bot.domain.minutes.notes.reported_tasks import reported_task
 from bot.domain.minutes.notes.sentence_kinds import Likelihood, likelihood_of
@@ -72,13 +72,12 @@ _DEFINITE = re.compile(r"\b(?:the|our) (?!next )|\)$")
 _DECLINES = (
     r"^(?:but )?\w+ (?:said no|declined|refused|can.?t|cannot|has no time)(?=\W*$)"
 )
-# In the present tense, these say what happened in the meeting, or are private news.
-_TALK_OR_NEWS = "presents|shows|explains|reports|(?:new|changes) jobs?"
 # Without a topic, a deadline or a second clause, this may be anyone's private plan.
 _BARE_PLAN = re.compile(
     rf"(I|{CAPITALISED})(?: will|['\u2019]ll| (?:is|am) going to) "
     r"(?!.*\b(?:by|before) (?:\d|the end|\w+day))[^,;:()]+"
 )
+_AFTER_REMARK = re.compile("; |, so ")
 _CONDITION = f"^(?:if|unless|in case|{vocabulary.HEDGE})"
 
 
@@ -113,11 +112,7 @@ class ProseTaskCollector:
     def add_paragraph(self, line: NotesLine, previous: str, *, is_review: bool) -> None:
         """Add the tasks of a paragraph; ``previous`` is the line above it."""
         people = self._reader.people
-        sentences = [
-            reworded
-            for sentence in task_sentences(line.text, people)
-            for reworded in with_owner_first(sentence, self._reader)
-        ]
+        sentences = self._sentences_of(line.text)
         start = len(self._assigned)
         for before, sentence, after in _with_neighbours(sentences):
             own = self._assigned[start:]
@@ -165,10 +160,43 @@ class ProseTaskCollector:
 
     def add_from_decision(self, text: str, line: NotesLine) -> None:
         """Add the task of a decision like "No fee. Anna to update the website"."""
-        for before, sentence in pairwise(prose.split_statements(text)):
+        sentences = prose.split_statements(text)
+        if self._is_casual and self._gives_deadline(sentences[0]):
+            task = self._planned_task(sentences[0]) or sentences[0]
+            self.add_assigned(task, line, "", is_review=False)
+        for before, sentence in pairwise(sentences):
             if _is_statement(sentence):
                 topic = _subject_of(sentence, before, self._reader.people)
                 self.add_assigned(sentence, line, topic, is_review=False)
+
+    def _gives_deadline(self, sentence: str) -> bool:
+        """Whether a sentence gives a deadline to named members, unlike a rule."""
+        is_named = self._reader.people.named_in(sentence) not in {(), ("All",)}
+        return is_named and has_owner_and_deadline(sentence, self._reader)
+
+    def read_entry(self, text: str) -> list[ProposedAction]:
+        """Read an entry of a list of actions, such as "Jo traces the members"."""
+        actions = self._reader.read_all(text)
+        first, *others = actions
+        is_clear = first.owners and starts_with_verb(first.text)
+        if others or is_clear or first.number or first.remark or not self._is_casual:
+            return actions
+        sentence, *more = self._sentences_of(text)
+        # Rewording leaves out whatever comes before the owner.
+        has_owner_first = self._reader.people.named_in(sentence.partition(" ")[0])
+        is_unlikely = self._likelihood_of(sentence) is Likelihood.UNLIKELY
+        has_more = more or ": " in sentence or _AFTER_REMARK.search(sentence)
+        if has_more or is_unlikely or not has_owner_first:
+            return actions
+        task = self._planned_task(sentence) or sentence
+        return [as_instruction(each, text) for each in self._reader.read_all(task)]
+
+    def _sentences_of(self, text: str) -> list[str]:
+        return [
+            reworded
+            for sentence in task_sentences(text, self._reader.people)
+            for reworded in with_owner_first(sentence, self._reader)
+        ]
 
     def _states_commitment(self, sentence: str) -> bool:
         """Whether a sentence says, rather than asks, that someone will do something."""
@@ -233,8 +261,7 @@ class ProseTaskCollector:
         owners = self._reader.people.named_in(sentence)
         if len(owners) != 1 or self._likelihood_of(sentence) is not Likelihood.LIKELY:
             return []
-        is_talk = vocabulary.mentions(_TALK_OR_NEWS, sentence)
-        is_talk |= only_describes(sentence.partition(" ")[2], sentence)
+        is_talk = may_only_describe(sentence)
         if is_talk or is_hedged(sentence) or prose.is_announcement(sentence):
             return []
         action = ProposedAction(
@@ -293,7 +320,7 @@ class ProseTaskCollector:
         is_ours = any(map(self._reader.people.are_members, action.owners))
         may_be_ours = is_ours or vocabulary.mentions("^s?he", written)
         has_deadline = is_dated or (is_task and may_be_ours and action.due)
-        likelihood = self._likelihood_of(written)
+        likelihood = self._likelihood_of(_own_clause(written, self._reader.people))
         if likelihood is Likelihood.UNLIKELY and not has_deadline:
             return [], []
         is_doubtful = (
@@ -314,6 +341,14 @@ class ProseTaskCollector:
 
 def _is_statement(sentence: str) -> bool:
     return not (sentence[MAX_ITEM_LENGTH:] or sentence.endswith("?"))
+
+
+def _own_clause(sentence: str, people: NameRecogniser) -> str:
+    """Return the "Jo calls" of "It was late; Jo calls", or else the whole sentence."""
+    clause = _AFTER_REMARK.split(sentence)[-1]
+    remark = sentence.removesuffix(clause)
+    is_own = people.named_in(clause.partition(" ")[0]) and not people.named_in(remark)
+    return clause if is_own else sentence
 
 
 def _without_topic_before_all(sentence: str) -> str:

@@ -31,6 +31,7 @@ NO_WORK = any_of(rf"""am, is, are, was, were, be, ha(?:s|ve|d), do(?:es)? not, \
     finds? (?:it|this|that|(?:\w+ ){{1,4}}{_OPINION}),
     sends? (?:his |her |their |best )?(?:apologies|regrets|regards|greetings),
     asks? (?:if|whether|who|what|why|how|when|where),
+    asks? for (?:(?:\w+ )?more|another) (?:time|weeks?|months?),
     (?:open|close|begin|start|end|finish)s? (?:with|at|the meeting|the call)""")
 OFF_THE_LIST = (
     r"(?:(?:we|can be|can|is|was) ){0,2}(?<!not )(?<!t )(?<!not be )"

@@ -18,10 +18,11 @@ _YOU_ALL = "(?:every(?:one|body)|(?:each|all) of you)"
 # Without a deadline, "each of us runs a cluster" only describes the group.
 _IS_DATED = r"(?=.* (?:(?:by|before|until|till) (?:\d|the end|\w+day)|next week))"
 _FOR_ALL = any_of(rf"""{_EACH_OF_US} (?:{_FUTURE}|shall), {_EACH_OF_US}{_IS_DATED},
-    (?:members|clusters|we) will each,
+    (?:members|clusters) will each,
     (?:could|would|can) you (?:each|both)(?: please)?,
     please,? (?:could|would|can) (?:{_YOU_ALL}|you (?:all|each|both)),
     (?:I|we) (?:kindly )?ask {_YOU_ALL} to""")
+_NO_TASK = f"{signals.PAST}|(?:have|agree|think|see|attend|come|join)s?"
 _WORDINGS = tuple(
     re.compile(rf"(?:[^:]{{1,60}}: )?{wording}")
     for wording in (
@@ -38,21 +39,14 @@ _WORDINGS = tuple(
 def with_plain_subject(sentence: str, people: NameRecogniser) -> str:
     """Reword "Jo says she'll book a room" as "Jo will book a room"; else return ""."""
     match = next(filter(None, (each.fullmatch(sentence) for each in _WORDINGS)), None)
-    verb = _instruction(match["verb"]) if match else ""
-    if match is None or not verb:
+    verb = base_form(match["verb"]) if match else ""
+    if match is None or not verb or vocabulary.mentions(_NO_TASK, match["verb"]):
         return ""
     parts = match.groupdict()
     names = (parts.get("owner", "All"), parts.get("other"))
     owners = " and ".join(_name(each, people) for each in names if each)
     is_known = people.are_members(owners)
     return f"{owners} will {verb}{match['rest']}." if is_known else ""
-
-
-def _instruction(word: str) -> str:
-    """Return a verb's base form, or nothing if it is past or can't be told."""
-    if vocabulary.mentions(signals.PAST, word):
-        return ""
-    return base_form(word) or ("" if word.endswith(("s", "ing")) else word)
 
 
 def _name(word: str, people: NameRecogniser) -> str:
