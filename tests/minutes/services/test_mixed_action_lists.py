@@ -110,6 +110,7 @@ def test_report_on_a_step_does_not_tick_the_action(database, heading, task, repo
     ("entry", "task"),
     [
         ("Anna traces the founding members", "Anna: Trace the founding members"),
+        ("anna briefs the firms", "Anna: Brief the firms"),
         ("Anna has taken on finding the jury", "Anna: Find the jury"),
         ("i'll look for a free alternative", "Zora: Look for a free alternative"),
         ("I'm setting up a design library", "Zora: Set up a design library"),

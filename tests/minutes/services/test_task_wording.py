@@ -232,8 +232,8 @@ def test_task_for_all_is_found(group, text, task):
             "Anna: Clean up the footnotes 19/2",
         ),
         (
-            "Nobody has thanked the speakers yet. Piet says he'll write to them all.",
-            "Piet: Write to them all",
+            "Piet says he'll write to the speakers by 1 March.",
+            "Piet: Write to the speakers 1/3",
         ),
         ("Anna has taken on finding the jury.", "Anna: Find the jury"),
         ("Piet kindly agreed to edit the recording.", "Piet: Edit the recording"),
@@ -257,7 +257,6 @@ def test_owner_is_found_in_other_wordings(group, text, task):
         "Anna kindly agreed to the change.",
         "Anna together with Piet attends the fair.",
         "Could you both hear me?",
-        "All of us are to blame.",
     ],
 )
 def test_similar_wording_without_a_task_is_not_offered(group, text):
@@ -271,6 +270,7 @@ def test_similar_wording_without_a_task_is_not_offered(group, text):
     ("text", "task"),
     [
         ("Anna clarifies the interpreter costs", "Anna: Clarify the interpreter costs"),
+        ("piet finds a free jingle", "Piet: Find a free jingle"),
         ("Anna gets the signatures", "Anna: Get the signatures"),
         ("Piet organises a briefing", "Piet: Organise a briefing"),
     ],

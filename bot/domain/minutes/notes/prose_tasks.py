@@ -183,7 +183,7 @@ class ProseTaskCollector:
             return actions
         sentence, *more = self._sentences_of(text)
         # Rewording leaves out whatever comes before the owner.
-        has_owner_first = self._reader.people.named_in(sentence.partition(" ")[0])
+        has_owner_first = _begins_with_member(sentence, self._reader.people)
         is_unlikely = self._likelihood_of(sentence) is Likelihood.UNLIKELY
         has_more = more or ": " in sentence or _AFTER_REMARK.search(sentence)
         if has_more or is_unlikely or not has_owner_first:
@@ -343,11 +343,15 @@ def _is_statement(sentence: str) -> bool:
     return not (sentence[MAX_ITEM_LENGTH:] or sentence.endswith("?"))
 
 
+def _begins_with_member(text: str, people: NameRecogniser) -> bool:
+    return bool(people.named_in(text.partition(" ")[0].title()))
+
+
 def _own_clause(sentence: str, people: NameRecogniser) -> str:
     """Return the "Jo calls" of "It was late; Jo calls", or else the whole sentence."""
     clause = _AFTER_REMARK.split(sentence)[-1]
     remark = sentence.removesuffix(clause)
-    is_own = people.named_in(clause.partition(" ")[0]) and not people.named_in(remark)
+    is_own = _begins_with_member(clause, people) and not people.named_in(remark)
     return clause if is_own else sentence
 
 

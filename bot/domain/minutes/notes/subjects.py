@@ -17,7 +17,8 @@ _EACH_OF_US = rf"(?:each(?: one)?|all(?: (?:{vocabulary.FEW}))?) of us"
 _YOU_ALL = "(?:every(?:one|body)|(?:each|all) of you)"
 # Without a deadline, "each of us runs a cluster" only describes the group.
 _IS_DATED = r"(?=.* (?:(?:by|before|until|till) (?:\d|the end|\w+day)|next week))"
-_FOR_ALL = any_of(rf"""{_EACH_OF_US} (?:{_FUTURE}|shall), {_EACH_OF_US}{_IS_DATED},
+_FOR_ALL = any_of(rf"""{_EACH_OF_US} (?:{_FUTURE}|shall),
+    {_EACH_OF_US}(?! {_FUTURE}| shall){_IS_DATED},
     (?:members|clusters) will each,
     (?:could|would|can) you (?:each|both)(?: please)?,
     please,? (?:could|would|can) (?:{_YOU_ALL}|you (?:all|each|both)),
@@ -29,7 +30,7 @@ _WORDINGS = tuple(
         rf"(?i:{_FOR_ALL}) {_TASK}",
         rf"{_NAME} and {_OTHER} are (?:going )?to {_TASK}",
         rf"{_NAME},? {_WITH} {_OTHER},? (?:{_FUTURE} |(?=[a-z]+s )){_TASK}",
-        rf"{_NAME} sa(?:ys|id) s?he(?:['\u2019]ll| will| can{_IS_DATED}) {_TASK}",
+        rf"{_NAME} sa(?:ys|id) s?he(?:['\u2019]ll| will| can){_IS_DATED} {_TASK}",
         rf"{_NAME} (?:has )?(?:very )?kindly (?:agreed|offered) to (?!be ){_TASK}",
         rf"{_NAME} (?:has taken|takes|took) on (?=[a-z]+ing (?:the|an?) ){_TASK}",
     )
