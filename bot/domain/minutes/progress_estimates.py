@@ -19,6 +19,7 @@ from bot.domain.minutes.notes.word_features import (
     words_of,
 )
 from bot.domain.minutes.task_results import (
+    FINISHED,
     cancels_arrangement,
     drops_other_work,
     last_verb,
@@ -40,6 +41,7 @@ _OUTCOMES = {
 }
 _FALLS_SHORT = frozenset({"partial", "stage", "unfinished"})
 _UNSURE = f"{vocabulary.HEDGE}|if|unless|apparently|i (?:think|suppose|believe)"
+_PROMISED = f"will (?:now )?be (?:ready|{FINISHED})"
 _AWAY_OR_BACK = f"{signals.ABSENCE}|(?:is|am|are|be|comes?) back"
 _ROOT = 5
 
@@ -48,8 +50,8 @@ def revised(
     progress: Progress, report: str, task: str, is_member: IsMember
 ) -> Progress:
     """Return how a task stands, given the ``progress`` that the rules found."""
-    is_changed = progress is Progress.OPEN and changes_plan(report, task)
-    if is_changed or progress is Progress.DROPPED:
+    is_ahead = changes_plan(report, task) or mentions(_PROMISED, report)
+    if (progress is Progress.OPEN and is_ahead) or progress is Progress.DROPPED:
         return progress
     chances = load_model("reports").predict(report_features(report, task, is_member))
     if progress is Progress.DONE:

@@ -28,6 +28,8 @@ _CONTINUATION = re.compile(
 _LABELLED_ENTRY = re.compile(
     r"(\w+(?: \w+){0,2})(?: \([^()]+\))?(?::| [-\u2013\u2014]) (.+)"
 )
+# "Flyer printed".
+_RESULT = re.compile(rf"(\w+(?: \w+){{0,3}}) ({signals.PAST})")
 _NEXT_PART = re.compile(r"[,;.] | [-\u2013\u2014] ")
 _BARE_VERB = re.compile(r"(\w+)(?: it| them)?(?: \([^()]+\))?")
 
@@ -98,7 +100,7 @@ def _subject_and_remark(item: NotesItem) -> tuple[str, str]:
     """Split an entry after its label, which may have been taken for an owner."""
     if item.written and not (item.owners or item.candidates or item.newcomers):
         return item.written, item.text
-    if entry := _LABELLED_ENTRY.fullmatch(item.text):
+    if entry := _LABELLED_ENTRY.fullmatch(item.text) or _RESULT.fullmatch(item.text):
         return entry[1], entry[2]
     is_subject = item.is_done and not (item.numbers or sets_task(item))
     return item.text if is_subject else "", ""

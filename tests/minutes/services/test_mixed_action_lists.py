@@ -19,6 +19,8 @@ def listed(entry, heading="Actions:"):
     ("task", "report"),
     [
         ("Upload the webinar recording | Zora", "Webinar recording - uploaded"),
+        ("Print the flyer | Zora", "Flyer printed"),
+        ("Renew the Zoom licence | Zora", "Zoom licence renewed (Zora)"),
         ("Issue the call for hosts | Zora", "Call for hosts issued 20 Jan."),
         (
             "Send our feedback to the Commission | Zora",
@@ -35,7 +37,8 @@ def test_report_completes_its_action_and_is_no_task(database, heading, task, rep
 
     found = ticked_or_not(offers(group, listed(report, heading)))
 
-    assert found == [LUNCH, f"Done: {task.partition(' | ')[0]}"]
+    changes = [each for each in found if not each.startswith("A-1 ")]
+    assert changes == [LUNCH, f"Done: {task.partition(' | ')[0]}"]
 
 
 @pytest.mark.parametrize(
@@ -168,3 +171,31 @@ def test_decision_in_a_review_is_offered(database, remark, decisions):
     found = offers(group, f"Old actions\n- The foreword is late. {remark}")
 
     assert [each for each in ticked_or_not(found) if "Decision" in each] == decisions
+
+
+@pytest.mark.parametrize(
+    ("task", "report", "change"),
+    [
+        (
+            "Write the guidelines for social media",
+            "The social media guidelines are behind and will now be ready on 2 March.",
+            "A-1 Zora: Write the guidelines for social media 2/3",
+        ),
+        (
+            "Send the save-the-date",
+            "Save-the-date not out yet, my fault, will go by 19 February.",
+            "A-1 Zora: Send the save-the-date 19/2",
+        ),
+    ],
+)
+def test_delay_moves_its_action_and_is_no_task(database, task, report, change):
+    group = with_open(database, f"{task} | Zora")
+
+    assert sorted(offers(group, listed(report))) == [change, LUNCH]
+
+
+def test_entry_that_may_be_a_remark_is_only_suggested(database):
+    group = with_open(database, "Write the foreword | Zora")
+    remark = "The Brussels office depends on next year's budget"
+
+    assert offers(group, listed(remark)) == [LUNCH, f"? : {remark}"]

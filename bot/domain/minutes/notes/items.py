@@ -1,5 +1,6 @@
 """Collect the actions and decisions in meeting notes, line by line."""
 
+from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.domain.common.folding import fold_aligned
@@ -373,26 +374,39 @@ class ItemCollector:
             self._collect(list_entries.as_decision(line), line)
             self._item = line
         else:
-            is_remark = line.text.endswith("?") or prose.reports_progress(line.text)
-            is_listed = line.is_bullet or starts_with_verb(after_topic(line.text))
-            is_item = is_task or (is_listed and not is_remark)
-            if action.owners and prose.is_announcement(line.text):
-                is_item = False
-            is_old = section is NotesSection.REVIEW and not (
-                self._reader.is_ahead(action)
-                and prose.find_assignment(line.text, self._reader.people)
-            )
-            is_new = is_item and not (is_old or is_ongoing)
-            if self._subheading and is_done(self._subheading[0].text):  # "Completed"
-                action = replace(action, is_done=True)
-            for entry in actions if actions[1:] else [action]:
-                self._collect(
-                    with_topic(replace(entry, selected=is_new), line.topic), line
-                )
-            self._add_decisions_in_review(line)
+            entries = actions if actions[1:] else [action]
+            self._add_listed_actions(entries, line, is_ongoing=is_ongoing)
 
-    def _add_decisions_in_review(self, line: NotesLine) -> None:
-        if self._is_review and self._assembly.may_be_casual:
+    def _add_listed_actions(
+        self, actions: Sequence[ProposedAction], line: NotesLine, *, is_ongoing: bool
+    ) -> None:
+        """Add the actions of an entry, ticked if it clearly sets new work."""
+        people = self._reader.people
+        action, *others = actions
+        is_task = bool(action.owners) or starts_with_verb(line.text)
+        is_remark = line.text.endswith("?") or prose.reports_progress(line.text)
+        is_listed = line.is_bullet or starts_with_verb(after_topic(line.text))
+        is_item = is_task or (is_listed and not is_remark)
+        if action.owners and prose.is_announcement(line.text):
+            is_item = False
+        is_old = self._is_review and not (
+            self._reader.is_ahead(action) and prose.find_assignment(line.text, people)
+        )
+        is_casual = self._assembly.may_be_casual
+        is_doubtful = (
+            is_casual
+            and not (others or self._is_review or line.checked is not None)
+            and list_entries.may_be_report(action, line.text, people)
+        )
+        is_new = is_item and not (is_old or is_ongoing or is_doubtful)
+        if self._subheading and is_done(self._subheading[0].text) and not others:
+            actions = [replace(action, is_done=True)]  # under "Completed"
+        for entry in actions:
+            offered = replace(
+                entry, selected=is_new, is_suggestion=entry.is_suggestion or is_doubtful
+            )
+            self._collect(with_topic(offered, line.topic), line)
+        if self._is_review and is_casual:
             self._add_prose(list_entries.decisions_in_report(line.text))
 
     def _add_row(self, line: NotesLine) -> None:

@@ -38,6 +38,8 @@ _IS_WORK = any_of(r"""should, must, need(?:s|ed)?, to be, (?:has|have) to, pleas
     and (?:\w+ )?will, job, to.do, yours, responsible, charge, (?:took|taken) on""")
 _ABOUT_ACTION = any_of(f"""{signals.CHANGE}, {signals.CALLED_OFF},
     {signals.DECIDED_AGAINST}, {signals.DAY}, {vocabulary.DONE}, it, this""")
+_NEXT_STEP = "please|and will(?! (?:now )?be)"
+_MAX_SUBJECT_WORDS = 4
 _NOUN_FIRST = re.compile(r"(?:Call|Contact|List|Report|Plan) (?:for|of|with) ")
 _BEFORE_OWNER = re.compile(r" \(| [-\u2013\u2014] |[:,] ")
 
@@ -96,6 +98,22 @@ def _only_states(text: str, people: NameRecogniser) -> bool:
         likelihood_of("task", each, people) is Likelihood.UNLIKELY
         for each in (text, *about_members)
     )
+
+
+def may_be_report(action: ProposedAction, text: str, people: NameRecogniser) -> bool:
+    """Whether an entry is like "The intern runs it now", which is only suggested."""
+    task = after_topic(text) or text
+    is_reworded = action.owners and not people.named_in(action.text)
+    has_status = action.number or action.remark or action.is_done
+    if (
+        is_reworded
+        or has_status
+        or starts_with_verb(task)
+        or mentions(_NEXT_STEP, task)
+    ):
+        return False
+    is_sentence = len(task.split()) > _MAX_SUBJECT_WORDS
+    return is_sentence and likelihood_of("task", text, people) is Likelihood.UNLIKELY
 
 
 def decisions_in_report(text: str) -> str:
