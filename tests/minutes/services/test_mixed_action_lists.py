@@ -20,7 +20,7 @@ def listed(entry, heading="Actions:"):
     [
         ("Upload the webinar recording | Zora", "Webinar recording - uploaded"),
         ("Print the flyer | Zora", "Flyer printed"),
-        ("Renew the Zoom licence | Zora", "Zoom licence renewed (Zora)"),
+        ("Print the flyer | Zora", "Flyer printed (Zora)"),
         ("Issue the call for hosts | Zora", "Call for hosts issued 20 Jan."),
         (
             "Send our feedback to the Commission | Zora",
@@ -113,6 +113,10 @@ def test_report_on_a_step_does_not_tick_the_action(database, heading, task, repo
     ("entry", "task"),
     [
         ("Anna traces the founding members", "Anna: Trace the founding members"),
+        ("Anna road-tests the tools", "Anna: Road-test the tools"),
+        ("Anna undertakes to find a host", "Anna: Find a host"),
+        ("Anna and I are going to write a blog", "Anna+Zora: Write a blog"),
+        ("Anna sends the photos in this week", "Anna: Send the photos 12/2"),
         ("anna briefs the firms", "Anna: Brief the firms"),
         ("Anna has taken on finding the jury", "Anna: Find the jury"),
         ("i'll look for a free alternative", "Zora: Look for a free alternative"),

@@ -334,7 +334,7 @@ def test_verb_in_the_present_tense_is_repeated_in_a_list_of_actions(group):
         ("Logos: everybody sends one", ["all Logos: everybody sends one"]),
         ("Programme: Anna + Piet, first draft", ["Anna Piet Programme: first draft"]),
         ("Website: update the members page", ["Website: update the members page"]),
-        ("logo: send to the printer", ["logo: send to the printer"]),
+        ("logo: send to the printer", ["Logo: send to the printer"]),
         ("Anna flyer, Piet budget by 1 March", ["Anna Flyer", "Piet Budget 1/3"]),
         ("flyer - Anna, logos - all", ["Anna Flyer", "all Logos"]),
         (

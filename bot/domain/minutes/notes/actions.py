@@ -9,7 +9,7 @@ from itertools import accumulate, islice, pairwise, starmap
 from bot.domain.actions.drafts import with_marked_deadline
 from bot.domain.actions.numbers import format_numbers, listed_numbers
 from bot.domain.common import dates
-from bot.domain.common.capitals import CAPITAL, CAPITALISED
+from bot.domain.common.capitals import CAPITAL, CAPITALISED, capitalised
 from bot.domain.common.folding import fold_aligned
 from bot.domain.common.personal_data.person_names import name_words
 from bot.domain.group.owners import means_everyone
@@ -49,7 +49,7 @@ MONTH_OF_EVENT = re.compile(
     r"(?:conference|congress|summit|workshop|webinar|event|fair|visit) in [A-Z]\w+\.?$"
 )
 _FINAL_DEADLINE = re.compile(
-    r"(?<! for)(?<! of) (?:(?:this|next) week|tomorrow|until \d+[./]\d+)\.?$"
+    r"(?<! for)(?<! of) (?:(?:in )?(?:this|next) week|tomorrow|until \d+[./]\d+)\.?$"
 )
 _FOR_BOTH = re.compile(r"(?:, | \()both( (?:by|before|until) [^()]+)\)?")
 _RAISED = rf"\b{vocabulary.RAISED}(?: on| am)?:? $"
@@ -354,9 +354,7 @@ def is_reported_done(text: str) -> bool:
 def as_sentence(text: str) -> str:
     """Strip stray punctuation from the text and capitalise it."""
     text = strip_edges(text[:MAX_ITEM_LENGTH]).removesuffix(".")
-    text = _POSTSCRIPT.sub("", text)
-    first = text.partition(" ")[0].removesuffix(",")
-    return text[0].upper() + text[1:] if first.isalpha() and first.islower() else text
+    return capitalised(_POSTSCRIPT.sub("", text))
 
 
 def _runs_on(task: str, next_words: str) -> bool:

@@ -35,10 +35,10 @@ _BEFORE_DEADLINE = f"{vocabulary.DUE}|by|before|until|for"
 # As the first word, a participle is an adjective: "Revised budget".
 _FINITE_VERB = rf"(?<= )(?:{signals.PAST}|is|are|was|were|ha(?:s|ve|d)|\w+n.t|not)"
 _IS_WORK = any_of(r"""should, must, need(?:s|ed)?, to be, (?:has|have) to, please,
-    and (?:\w+ )?will, job, to.do, yours, responsible, charge, (?:took|taken) on""")
+    and (?:\w+ )?will(?! (?:now )?be), job, to.do, yours, responsible, charge,
+    (?:took|taken) on""")
 _ABOUT_ACTION = any_of(f"""{signals.CHANGE}, {signals.CALLED_OFF},
     {signals.DECIDED_AGAINST}, {signals.DAY}, {vocabulary.DONE}, it, this""")
-_NEXT_STEP = "please|and will(?! (?:now )?be)"
 _MAX_SUBJECT_WORDS = 4
 _NOUN_FIRST = re.compile(r"(?:Call|Contact|List|Report|Plan) (?:for|of|with) ")
 _BEFORE_OWNER = re.compile(r" \(| [-\u2013\u2014] |[:,] ")
@@ -105,12 +105,7 @@ def may_be_report(action: ProposedAction, text: str, people: NameRecogniser) -> 
     task = after_topic(text) or text
     is_reworded = action.owners and not people.named_in(action.text)
     has_status = action.number or action.remark or action.is_done
-    if (
-        is_reworded
-        or has_status
-        or starts_with_verb(task)
-        or mentions(_NEXT_STEP, task)
-    ):
+    if is_reworded or has_status or starts_with_verb(task) or mentions(_IS_WORK, task):
         return False
     is_sentence = len(task.split()) > _MAX_SUBJECT_WORDS
     return is_sentence and likelihood_of("task", text, people) is Likelihood.UNLIKELY

@@ -38,7 +38,7 @@ _BE = r"(?:['\u2019][sm]| is| am| are)"
 _WILL = (
     rf"['\u2019]ll|{_BE} {_ADVERBS}going to|{_REQUEST}"
     r"|(?: said s?he|, you said you)(?:['\u2019]d| would)"
-    rf"| {_ADVERBS}(?:(?:offer|volunteer)(?:ed|s)|promises|is in charge) to"
+    rf"| {_ADVERBS}(?:(?:offer|volunteer)(?:ed|s)|promises|undertakes|is in charge) to"
     rf"|{_BE} (?:happy|willing|glad) to(?! see| hear| report| say| announce| have)"
     rf"| {_ADVERBS}(?:will|must|should|ha(?:s|ve) to|is \w+ed to|undertook to)"
 )

@@ -188,8 +188,11 @@ class ProseTaskCollector:
         has_more = more or ": " in sentence or _AFTER_REMARK.search(sentence)
         if has_more or is_unlikely or not has_owner_first:
             return actions
-        task = self._planned_task(sentence) or sentence
-        return [as_instruction(each, text) for each in self._reader.read_all(task)]
+        planned = (
+            "" if self._states_commitment(sentence) else self._planned_task(sentence)
+        )
+        reworded = self._reader.read_all(planned or sentence)
+        return [as_instruction(each, text) for each in reworded]
 
     def _sentences_of(self, text: str) -> list[str]:
         return [
