@@ -16,7 +16,7 @@ from bot.domain.minutes.notes.sections import section_of
 from bot.domain.minutes.notes.statuses import STATE
 from bot.domain.minutes.notes.vocabulary import mentions
 from bot.domain.minutes.summaries import is_summary
-from bot.domain.minutes.task_words import is_subject_of, names_object, overlaps, stems
+from bot.domain.minutes.task_words import is_subject_of, object_stems, overlaps, stems
 
 _STATUS = (
     rf"(?!new)(?:still |already )?(?:{STATE}|{signals.CALLED_OFF}|late|delayed)"
@@ -48,7 +48,10 @@ _ROW_NUMBER = re.compile(r"(?:A-)?[\d.]+")
 _NOUN = re.compile(r"(?i)\b(?:the|an?|our) (\w+)")
 _PRONOUN_AS_OBJECT = re.compile(rf"\w+ (?:\w+ ){{0,2}}{signals.PAST} (?:it|them)\b")
 _MAX_POINTS = 20
-_TOPIC_AND_NOTES = 2
+# A cell's paragraphs are joined by a semicolon, unless they end in a full stop.
+_NEXT_PARAGRAPH = re.compile(
+    r"; (?=[^a-z]|\w+(?: \w+){0,3}(?::| -) )|(?<=\.) (?=\d\.\d [A-Z]|[a-z]\) )"
+)
 _NO_LINE = NotesLine(text="")
 
 
@@ -61,7 +64,8 @@ def report_lines(
     """
     status = ""
     heading = None
-    lines = _with_details([*_read(text)], titles, key_of)
+    read = [each for line in _read(text) for each in _as_paragraphs(line, titles)]
+    lines = _with_details(read, titles, key_of)
     for previous, line in pairwise(chain([_NO_LINE], lines)):
         if _starts_list(line, is_in_list=bool(status)):
             may_be_remark = previous.is_bullet and not status
@@ -72,7 +76,7 @@ def report_lines(
         if _ends_list(line, previous) and not is_first_entry:
             status = ""
         if line.cells:
-            yield from _row_report(line.cells, titles)
+            yield from _row_report(line.cells)
         elif _is_ticked(line, titles):
             yield _with_status(line.text.rstrip(f"✓{EDGES}"), "done")
         elif status:
@@ -291,21 +295,29 @@ def _entries(sentence: str, following: str) -> list[str]:
     return [_with_status(entry, label) for entry in _NEXT_ENTRY.split(entries)]
 
 
-def _row_report(cells: Sequence[str], titles: Sequence[str]) -> Iterator[str]:
+def _row_report(cells: Sequence[str]) -> Iterator[str]:
     """Yield a row that says how its subject stands."""
-    written = [each for each in cells if each and not _ROW_NUMBER.fullmatch(each)]
+    written = _written(cells)
     is_header = len(tables.read_header(cells)) > 1
     statuses = [at for at, cell in enumerate(written) if at and states_progress(cell)]
     if statuses and not is_header:
         end = statuses[0] + 1
         # A later cell may have the next task, with a date of its own.
         later = filterfalse(starts_with_verb, written[end:])
-        # The cell beside a topic such as "Follow-up" may name the action itself.
-        is_whole = end == _TOPIC_AND_NOTES and _has_own_subject(*written[:end], titles)
-        yield " - ".join([*written[1 if is_whole else 0 : end], *later])
+        yield " - ".join([*written[:end], *later])
 
 
-def _has_own_subject(topic: str, notes: str, titles: Sequence[str]) -> bool:
-    """Whether notes name an open action, and their topic names none."""
-    is_named = any(names_object(notes, title) for title in titles)
-    return is_named and all(stems(topic).isdisjoint(stems(each)) for each in titles)
+def _written(cells: Sequence[str]) -> list[str]:
+    return [each for each in cells if each and not _ROW_NUMBER.fullmatch(each)]
+
+
+def _as_paragraphs(line: NotesLine, titles: Sequence[str]) -> list[NotesLine]:
+    """Return the paragraphs of a row of minutes, if its topic is no open action."""
+    topic, *others = _written(line.cells) or [""]
+    notes = max(others, key=len, default="")
+    is_action = any(overlaps(stems(topic), stems(title)) for title in titles)
+    is_about_action = any(object_stems(title) & stems(notes) for title in titles)
+    if is_action or states_progress(topic) or not is_about_action:
+        return [line]
+    paragraphs = _NEXT_PARAGRAPH.split(notes)
+    return [NotesLine(text=each, follows_blank=True) for each in paragraphs]

@@ -55,3 +55,14 @@ def test_capital_continues_a_line_only_in_a_wrapped_text():
     text = f"{FULL}\nQuince by 20 March."
 
     assert unwrap_lines(text) == text
+
+
+@pytest.mark.parametrize(
+    ("below", "gap"), [("We extend it to 15 March.", " "), ("Recruitment", "\n")]
+)
+def test_sentence_below_a_full_list_item_continues_it(below, gap):
+    first = "a) Anna has prepared the list of the phase one centres and has sent it to"
+    item = "b) Piet did not start the guide yet, since he had an audit in his cluster."
+    text = f"{first}\nall.\n{item}\n{below}\nc) The invoice is paid."
+
+    assert f"{item}{gap}{below}" in unwrap_lines(text)

@@ -30,7 +30,7 @@ STATUSES = {"open": "open", "done": "done", "dropped": "cancelled"}
 LIMITS = {
     "tuning": {
         "whole meeting": 41,
-        "extra": 14,
+        "extra": 13,
         "done": 13,
         "task": 13,
         "new date": 10,
@@ -39,22 +39,21 @@ LIMITS = {
         "decision": 2,
     },
     "unseen": {
-        "whole meeting": 40,
+        "whole meeting": 38,
         "task": 16,
         "done": 15,
-        "extra": 12,
-        "dropped": 6,
-        "new date": 6,
+        "extra": 10,
+        "dropped": 5,
+        "new date": 5,
         "decision": 4,
         "new owner": 2,
-        "open": 1,
     },
 }
 LIMITS_AS_TICKED = {
     "whole meeting": 64,
     "done": 38,
     "task": 34,
-    "new date": 17,
+    "new date": 15,
     "decision": 16,
     "dropped": 8,
     "extra": 4,
@@ -66,23 +65,23 @@ REPORT_LIMITS = {
     "reports_unseen": {"wrongly ticked": 3, "wrongly suggested": 4, "missed": 39},
     "plain_reports_unseen": {
         "wrongly ticked": 1,
-        "wrongly suggested": 10,
-        "missed": 41,
+        "wrongly suggested": 9,
+        "missed": 40,
     },
 }
 # The most wrong results of each kind on single lines.
 LINE_LIMITS = {
     "lines_tuning": {
-        "task missed": 41,
+        "task missed": 37,
         "decision missed": 8,
         "extra ticked": 16,
-        "extra suggested": 47,
+        "extra suggested": 31,
     },
     "lines_unseen": {
-        "task missed": 34,
+        "task missed": 33,
         "decision missed": 14,
         "extra ticked": 10,
-        "extra suggested": 30,
+        "extra suggested": 24,
     },
 }
 

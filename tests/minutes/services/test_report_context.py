@@ -114,3 +114,17 @@ def test_handover_may_name_the_task_by_its_verb(database, text):
     group = with_open(database, "Map the test beds | Anna")
 
     assert offers(group, text) == ["A-1 Piet: Map the test beds 5/2"]
+
+
+@pytest.mark.parametrize(
+    "cell",
+    [
+        "tender calendar - online; glossary - not ready, now 3 March",
+        "a) The tender calendar is online. b) The glossary is late, now 3 March.",
+        "1.1 The tender calendar is online. 1.2 Glossary: late. New date 3 March.",
+    ],
+)
+def test_each_paragraph_in_a_table_of_minutes_is_a_report(group, cell):
+    text = f"| Topic | Notes |\n|---|---|\n| Old business | {cell} |"
+
+    assert offers(group, text) == ["A-2 Anna: Compile the glossary 3/3", CALENDAR]

@@ -113,6 +113,13 @@ def test_postscript_about_the_practice_is_kept(postscript):
     assert extract_practice(text).description == f"{START}\n\n{END}\n\n{postscript}"
 
 
+def test_only_the_first_postscripts_are_examined():
+    greeting = "PS: Say hi to Piet!"
+    text = "\n\n".join([email(START, END), *[greeting] * 5, "PS: It is free."])
+
+    assert extract_practice(text).description.count(greeting) == 1
+
+
 def test_quoted_courtesy_at_the_end_is_kept():
     words = "Residents get a card that says: Call me if you have questions."
 

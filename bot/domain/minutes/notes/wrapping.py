@@ -48,7 +48,8 @@ def _unwrap_paragraph(lines: Sequence[str]) -> Sequence[str]:
         return lines
     joined = [lines[0]]
     for above, line in pairwise(lines):
-        if _continues(above, line, has_full_stops=has_full_stops):
+        is_item = read_row(_content(joined[-1])).is_bullet
+        if _continues(above, line, has_full_stops=has_full_stops, is_item=is_item):
             joined[-1] = f"{joined[-1].rstrip()} {_content(line).strip()}"
         else:
             joined.append(line)
@@ -82,7 +83,7 @@ def _is_structured(line: str) -> bool:
     return bool(parsed.is_bullet or parsed.level or parsed.cells or not parsed.text)
 
 
-def _continues(above: str, line: str, *, has_full_stops: bool) -> bool:
+def _continues(above: str, line: str, *, has_full_stops: bool, is_item: bool) -> bool:
     before = read_row(_content(above))
     text = _content(line).strip()
     is_closed = before.level or before.cells or before.text.endswith(":")
@@ -97,4 +98,6 @@ def _continues(above: str, line: str, *, has_full_stops: bool) -> bool:
         return True
     is_unfinished = has_full_stops and not before.text.endswith((*_FULL_STOPS, ")"))
     is_heading = len(text) < _MAX_HEADING and not text.endswith(_FULL_STOPS)
-    return is_unfinished and not (is_heading or _NEW_SENTENCE.match(text))
+    # The next item of a list would have its own bullet.
+    is_same = is_item or (is_unfinished and not _NEW_SENTENCE.match(text))
+    return is_same and not is_heading
