@@ -48,6 +48,7 @@ _ROW_NUMBER = re.compile(r"(?:A-)?[\d.]+")
 _NOUN = re.compile(r"(?i)\b(?:the|an?|our) (\w+)")
 _PRONOUN_AS_OBJECT = re.compile(rf"\w+ (?:\w+ ){{0,2}}{signals.PAST} (?:it|them)\b")
 _MAX_POINTS = 20
+_TOPIC_AND_NOTES = 2
 # A cell's paragraphs are joined by a semicolon, unless they end in a full stop.
 _NEXT_PARAGRAPH = re.compile(
     r"; (?=[^a-z]|\w+(?: \w+){0,3}(?::| -) )|(?<=\.) (?=\d\.\d [A-Z]|[a-z]\) )"
@@ -313,8 +314,10 @@ def _written(cells: Sequence[str]) -> list[str]:
 
 def _as_paragraphs(line: NotesLine, titles: Sequence[str]) -> list[NotesLine]:
     """Return the paragraphs of a row of minutes, if its topic is no open action."""
-    topic, *others = _written(line.cells) or [""]
-    notes = max(others, key=len, default="")
+    cells = _written(line.cells)
+    if len(cells) != _TOPIC_AND_NOTES:
+        return [line]
+    topic, notes = cells
     is_action = any(overlaps(stems(topic), stems(title)) for title in titles)
     is_about_action = any(object_stems(title) & stems(notes) for title in titles)
     if is_action or states_progress(topic) or not is_about_action:

@@ -203,3 +203,11 @@ def test_entry_that_may_be_a_remark_is_only_suggested(database):
     remark = "The Brussels office depends on next year's budget"
 
     assert offers(group, listed(remark)) == [LUNCH, f"? : {remark}"]
+
+
+def test_entry_keeps_its_topic(database):
+    group = with_open(database, "Write the foreword | Zora")
+
+    first, _ = offers(group, listed("Flyer: Anna kindly agreed to print it"))
+
+    assert "Flyer" in first

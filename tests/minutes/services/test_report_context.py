@@ -128,3 +128,10 @@ def test_each_paragraph_in_a_table_of_minutes_is_a_report(group, cell):
     text = f"| Topic | Notes |\n|---|---|\n| Old business | {cell} |"
 
     assert offers(group, text) == ["A-2 Anna: Compile the glossary 3/3", CALENDAR]
+
+
+@pytest.mark.parametrize(
+    "row", ["Anna | Glossary for the members | Finished", "Anna | Glossary is finished"]
+)
+def test_row_may_begin_with_its_owner(group, row):
+    assert closed(group, f"| Member | News |\n|---|---|\n| {row} |") == [GLOSSARY]

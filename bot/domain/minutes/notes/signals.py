@@ -87,16 +87,16 @@ EXTENSION = (
     rf"(?:(?:postponed|moved|extended|delayed|pushed)(?: back)? by ({_AMOUNT})"
     rf"|({_AMOUNT}) more|another) (week|month)s?"
 )
+_MONTH = rf"{vocabulary.MONTH_START}\w*"
+DAY = rf"(?:\d\d?(?:th|[./] ?\d+|(?:\.| of)? {_MONTH})|\d{{4}}-\d\d-\d\d)"
 CHANGE = any_of(rf"""{HANDOVER}, postpon\w+, delayed, pushed, slipped, extended, moved,
     slips? to, (?:needs?|gets) (?:(?:{_AMOUNT}) more|another) (?:week|month)s?,
     held over, new (?:date|deadline|time), (?:needs?|gets|time) (?:until|till),
-    more time, try(?:ing)? again,
+    more time, try(?:ing)? again, (?<=[,] )now (?:due )?{DAY},
     we (?:move|push|shift|extend) (?:it|this|that|them),
     (?:proposed|suggested|agreed|decided) (?:to move|moving)(?=.* to \d)""")
 ABSENCE = "(?:(?:is|am|are|be) (?:ill|away|off|leaving)|on (?:leave|holiday))"
 _RESULT = f"{vocabulary.DONE}|(?!{CHANGE}){PAST}"
-_MONTH = rf"{vocabulary.MONTH_START}\w*"
-DAY = rf"(?:\d\d?(?:th|[./] ?\d+|(?:\.| of)? {_MONTH})|\d{{4}}-\d\d-\d\d)"
 # In a link, a parameter follows the question mark directly.
 _QUESTION_MARK = re.compile(r"\?(?![\w-])")
 _IN_DOUBT = (

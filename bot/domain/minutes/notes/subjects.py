@@ -25,7 +25,7 @@ _FOR_ALL = any_of(rf"""{_EACH_OF_US} (?:{_FUTURE}|shall),
     (?:I|we) (?:kindly )?ask {_YOU_ALL} to""")
 _NO_TASK = f"{signals.PAST}|(?:have|agree|think|see|attend|come|join)s?"
 _WORDINGS = tuple(
-    re.compile(rf"(?:[^:]{{1,60}}: )?{wording}")
+    re.compile(rf"(?P<label>(?:[^:]{{1,60}}: )?){wording}")
     for wording in (
         rf"(?i:{_FOR_ALL}) {_TASK}",
         rf"{_NAME} and {_OTHER} are (?:going )?to {_TASK}",
@@ -46,8 +46,8 @@ def with_plain_subject(sentence: str, people: NameRecogniser) -> str:
     parts = match.groupdict()
     names = (parts.get("owner", "All"), parts.get("other"))
     owners = " and ".join(_name(each, people) for each in names if each)
-    is_known = people.are_members(owners)
-    return f"{owners} will {verb}{match['rest']}." if is_known else ""
+    task = f"{match['label']}{owners} will {verb}{match['rest']}."
+    return task if people.are_members(owners) else ""
 
 
 def _name(word: str, people: NameRecogniser) -> str:
